@@ -1,5 +1,6 @@
 package dev.quorate.http;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -45,10 +46,6 @@ public final class HttpListener implements AutoCloseable {
     /// - `time`: from the start of a connection to its end. A silent one gets a third of it.
     public record Limits(int connections, Duration time) {
         public static final Limits STANDARD = new Limits(128, Duration.ofSeconds(15));
-
-        public Limits withTime(Duration other) {
-            return new Limits(connections, other);
-        }
     }
 
     private final Server server = new Server(newThreadPool());
@@ -145,13 +142,13 @@ public final class HttpListener implements AutoCloseable {
         config.setRequestHeaderSize(MAX_HEADER_BYTES);
         config.setPersistentConnectionsEnabled(false);
         var made = new ServerConnector(server, 1, 1, new HttpConnectionFactory(config));
-        made.setIdleTimeout(time.dividedBy(3).toMillis());
+        made.setIdleTimeout(NetworkDeadline.of(time).dividedBy(3).toMillis());
         made.setAcceptQueueSize(64);
         made.addEventListener(new Connection.Listener() {
             @Override
             public void onOpened(Connection opened) {
                 var end =
-                        made.getScheduler().schedule(() -> opened.getEndPoint().close(), time);
+                        made.getScheduler().schedule(() -> opened.getEndPoint().close(), NetworkDeadline.of(time));
                 opened.addEventListener(new Connection.Listener() {
                     @Override
                     public void onClosed(Connection closed) {

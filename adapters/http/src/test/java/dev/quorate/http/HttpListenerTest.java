@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
+import dev.quorate.core.testing.RealDeadlines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +36,7 @@ final class HttpListenerTest {
                             .map(body -> HttpReply.text(200, new String(body, UTF_8)))
                             .orElse(HttpReply.text(413, "no")));
 
-    private HttpListener listener = open(0, HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
+    private HttpListener listener = open(0, HttpListener.Limits.STANDARD);
 
     @AfterEach
     void close() {
@@ -108,6 +110,7 @@ final class HttpListenerTest {
     }
 
     @Test
+    @RealDeadlines
     void a_refused_body_that_never_ends_is_cut_off() throws IOException {
         listener.close();
         listener = open(0, new HttpListener.Limits(1, Duration.ofSeconds(3)));
@@ -123,11 +126,14 @@ final class HttpListenerTest {
     void a_client_that_trickles_is_cut_off_and_the_next_one_gets_its_place() throws IOException {
         listener.close();
         listener = open(0, new HttpListener.Limits(1, Duration.ofSeconds(3)));
-        try (var slow = connect()) {
-            slow.setSoTimeout(BETWEEN_BYTES_MILLIS);
-            slow.getOutputStream().write("GET /things/a HTTP/1.1\r\nX-Slow: ".getBytes(UTF_8));
-            Await.until("the end of the connection", () -> !takesOneMoreByte(slow));
-        }
+        LongDeadlines.except(() -> {
+            try (var slow = connect()) {
+                slow.setSoTimeout(BETWEEN_BYTES_MILLIS);
+                slow.getOutputStream().write("GET /things/a HTTP/1.1\r\nX-Slow: ".getBytes(UTF_8));
+                Await.until("the end of the connection", () -> !takesOneMoreByte(slow));
+            }
+            return null;
+        });
         assertThat(get("/things/a", "localhost")).startsWith("HTTP/1.1 200");
     }
 

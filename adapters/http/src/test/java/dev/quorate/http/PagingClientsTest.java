@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Pager;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.http.paging.AlertmanagerClient;
 import dev.quorate.http.paging.HeartbeatUrl;
 import dev.quorate.http.paging.WebClient;
@@ -49,7 +50,7 @@ final class PagingClientsTest {
     private volatile HttpHandler answer = call -> ends(call, 200);
 
     @AutoClose
-    private final WebClient client = new WebClient(Network.withJavaDefaults(), Duration.ofSeconds(30));
+    private final WebClient client = new WebClient(Network.withJavaDefaults(), WebClient.DEADLINE);
 
     PagingClientsTest() throws IOException {
         server.createContext("/", call -> {
@@ -130,6 +131,7 @@ final class PagingClientsTest {
     }
 
     @Test
+    @RealDeadlines
     void an_answer_that_begins_and_never_ends_meets_the_deadline() {
         answer = call -> {
             call.sendResponseHeaders(200, 0);

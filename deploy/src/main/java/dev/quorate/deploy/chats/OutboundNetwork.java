@@ -4,6 +4,7 @@ import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.YamlSection;
 import java.io.IOException;
@@ -62,7 +63,7 @@ record OutboundNetwork(Optional<Path> caFile) {
         }
         var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
         try {
-            network.testConnection(url, CONNECT_TIMEOUT);
+            network.testConnection(url, NetworkDeadline.of(CONNECT_TIMEOUT));
             return proxy.map(
                     it -> new SetupCheckResult(Grade.GOOD, "connections to " + server + " go through " + it, ""));
         } catch (ConnectionBlocked e) {

@@ -4,6 +4,7 @@ import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.SighupHandler;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
@@ -215,7 +216,7 @@ final class ServerProcess {
             done.countDown();
         });
         try {
-            if (!done.await(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!done.await(NetworkDeadline.of(STOP_DEADLINE).toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("stopped without waiting any longer; unfinished runs are handled at the next start");
             }
         } catch (InterruptedException e) {

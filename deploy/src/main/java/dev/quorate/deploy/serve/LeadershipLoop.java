@@ -2,6 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.StoreSettings;
@@ -202,7 +203,7 @@ public final class LeadershipLoop {
 
     private void stopBot(LeaderTurn turn) {
         storeless.keepQuietPeriods(turn.bot().quietPeriods());
-        var parked = turn.bot().stop(STOP_TIMEOUT);
+        var parked = turn.bot().stop(NetworkDeadline.of(STOP_TIMEOUT));
         if (parked) {
             turn.whenQuiet().run();
         }

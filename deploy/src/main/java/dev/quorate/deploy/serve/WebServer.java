@@ -26,16 +26,10 @@ public final class WebServer implements AutoCloseable {
     private Optional<HttpSettings> settings = Optional.empty();
     private Optional<HttpListener> listener = Optional.empty();
 
-    private final HttpListener.Limits limits;
     private final ProcessHealth processHealth;
     private final MonitoringRoutes monitoring;
 
     public WebServer(String version, Clock clock) {
-        this(version, clock, HttpListener.Limits.STANDARD);
-    }
-
-    WebServer(String version, Clock clock, HttpListener.Limits limits) {
-        this.limits = limits;
         processHealth = new ProcessHealth(clock);
         monitoring = new MonitoringRoutes(processHealth, version, clock);
     }
@@ -95,7 +89,10 @@ public final class WebServer implements AutoCloseable {
     private HttpListener openListener(HttpSettings http) {
         try {
             return HttpListener.open(
-                    http.listen(), () -> names, () -> leaderRoutes.get().and(commonRoutes), limits);
+                    http.listen(),
+                    () -> names,
+                    () -> leaderRoutes.get().and(commonRoutes),
+                    HttpListener.Limits.STANDARD);
         } catch (IOException e) {
             throw new StartupException(
                     "cannot listen at " + http.formatAddress() + ": " + e.getMessage()

@@ -7,6 +7,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -186,6 +187,8 @@ final class RehearseInChatTest {
         var log = folder.folder().resolve("output");
         var process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        LongDeadlines.jvmOption(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Main.class.getName(),

@@ -7,6 +7,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -66,6 +67,8 @@ final class ServerProcessTest {
     private static ProcessBuilder command(Path config, String classPath) {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        LongDeadlines.jvmOption(),
+                        "-XX:TieredStopAtLevel=1",
                         "--enable-native-access=ALL-UNNAMED",
                         "-Dlogback.configurationFile=" + Main.class.getResource("/logback.xml"),
                         "-cp",

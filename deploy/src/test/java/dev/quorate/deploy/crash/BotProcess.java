@@ -1,5 +1,6 @@
 package dev.quorate.deploy.crash;
 
+import dev.quorate.core.testing.LongDeadlines;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -23,6 +24,7 @@ final class BotProcess implements AutoCloseable {
     BotProcess(JvmLaunch launch, StateFolder folder, Duration away) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(LongDeadlines.jvmOption());
         command.addAll(launch.options());
         command.addAll(List.of("-cp", launch.classPath(), KillableBot.class.getName()));
         command.addAll(List.of(folder.path().toString(), folder.incident().name(), away.toString()));

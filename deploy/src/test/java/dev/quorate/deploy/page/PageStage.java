@@ -110,7 +110,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
                     () -> new AllowedHostNames(List.of("scraped.example")),
                     () -> routes,
-                    HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
+                    HttpListener.Limits.STANDARD);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -11,7 +11,6 @@ import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.core.watch.alert.AlertReceiver;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.http.HttpListener;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.http.monitoring.LoopHeartbeat;
@@ -41,7 +40,7 @@ final class MonitoredBot implements AutoCloseable {
     final SettableClock clock = bot.clock;
     final SimulatedCluster cluster = bot.cluster;
     final ScriptedChat chat = bot.chat;
-    final WebServer web = new WebServer("1.2.3", clock, HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
+    final WebServer web = new WebServer("1.2.3", clock);
     final LoopHeartbeat heartbeat = new LoopHeartbeat(clock);
     final int port = freePort();
     final Engine engine;

@@ -1,13 +1,11 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
-import dev.quorate.http.HttpListener;
 import dev.quorate.store.SqliteAuditRecord;
 
 /// The parts of `quorate serve`, with defaults for what a test does not care about.
@@ -15,7 +13,7 @@ final class ServeParts {
     private ServeParts() {}
 
     static WebServer web() {
-        return new WebServer("unpackaged", new SystemClock(), HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
+        return new WebServer("unpackaged", new SystemClock());
     }
 
     static OpenStore openSqlite(Configuration configuration) {

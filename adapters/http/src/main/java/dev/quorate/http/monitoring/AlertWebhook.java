@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.watch.alert.IncomingAlert;
 import dev.quorate.http.HttpCall;
@@ -129,7 +130,7 @@ final class AlertWebhook {
 
     private boolean tryAcquireSlot() {
         try {
-            return slots.tryAcquire(SLOT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return slots.tryAcquire(NetworkDeadline.of(SLOT_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

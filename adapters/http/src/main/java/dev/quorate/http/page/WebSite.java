@@ -10,6 +10,7 @@ import dev.quorate.core.network.FormData;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
@@ -146,7 +147,7 @@ public final class WebSite {
 
     private HttpReply renderThrottled(PageHandler page, HttpCall call, Viewer viewer) {
         try {
-            if (slots.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (slots.tryAcquire(NetworkDeadline.of(MAX_WAIT).toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
                     return page.render(call, viewer);
                 } finally {

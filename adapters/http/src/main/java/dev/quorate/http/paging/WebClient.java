@@ -3,6 +3,7 @@ package dev.quorate.http.paging;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -45,7 +46,7 @@ public final class WebClient implements AutoCloseable {
             throws IOException, InterruptedException {
         var answer = client.sendAsync(request.apply(network.newRequest(url)).build(), _ -> new BodyBeginning());
         try {
-            var response = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            var response = answer.get(NetworkDeadline.of(deadline).toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() / 100 != 2) {
                 throw new IOException(
                         describeServer(url) + " answers HTTP " + response.statusCode() + explainStatus(response));
@@ -63,7 +64,7 @@ public final class WebClient implements AutoCloseable {
     /// Opens a connection, and sends nothing over it.
     void testConnection(URI url) throws IOException {
         try {
-            network.testConnection(url, deadline);
+            network.testConnection(url, NetworkDeadline.of(deadline));
         } catch (ConnectionBlocked e) {
             throw e;
         } catch (IOException e) {
