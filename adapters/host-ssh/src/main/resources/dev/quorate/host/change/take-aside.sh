@@ -4,7 +4,7 @@
 # shellcheck disable=SC2154  # change-certificates.sh sets $work, $suffix and $authorities
 
 # Where $work has the copy of a folder, link or file, and where it has the content that a FILE had.
-copy_of() { printf '%s/%s\n' "$work" "$(printf %s "$1" | sha256sum | cut -c 1-32)"; }
+copy_of() { printf '%s/%.32s\n' "$work" "$(printf %s "$1" | sha256sum)"; }
 content_of() { echo "$(copy_of "$1").content"; }
 identify() { stat -c '%i %w' -- "$1" 2>/dev/null; }
 is_same_link() { [ -L "$1" ] && [ "$(readlink -- "$1")" = "$(readlink -- "$(copy_of "$1")")" ]; }

@@ -21,7 +21,11 @@ walk() ( # PATH
 # Whoever has broken into etcd could point a link of etcd's user at any file. So root follows only its own links, and
 # those of the user who owns the file at the end. Prints the other links.
 foreign_links() { # OUTPUT-OF-WALK
+  case $IFS$1 in *"$IFS"[0-9]*) ;; *) return 0 ;; esac # Most ways have no link, and need no program.
   owner=$(stat -c %u -- "$(end_of "$1")" 2>/dev/null)
   printf '%s\n' "$1" | sed -nE "/^(-|0|$owner) /!s/^[0-9]+ //p"
 }
-end_of() { printf '%s\n' "$1" | sed -n '$s/^- //p'; } # OUTPUT-OF-WALK
+end_of() { # OUTPUT-OF-WALK
+  set -- "${1##*"$IFS"}"
+  case $1 in '- '*) printf '%s\n' "${1#- }" ;; esac
+}

@@ -191,7 +191,12 @@ final class RenewalToolsScriptTest {
     /// The file is root's, and the link is not.
     @Test
     void a_link_to_a_file_of_another_user_is_reported_and_not_followed() throws Exception {
-        shell("fill tls old; ln -sf /etc/passwd tls/ca.crt; [ $(id -u) != 0 ] || chown -h 4711 tls/ca.crt");
+        shell("""
+            fill tls old
+            if [ $(id -u) = 0 ]; then fill roots old; ln -sf ../roots/ca.crt tls; chown -h 4711 tls/ca.crt
+            else ln -sf /etc/passwd tls/ca.crt
+            fi
+            """);
         var link = root.toRealPath() + "/tls/ca.crt";
         assertThat(ScriptResult.of(HostScript.READ_CERTIFICATES, "links", link, "", "")
                         .out())
