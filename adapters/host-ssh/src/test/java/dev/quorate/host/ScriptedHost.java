@@ -15,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ import org.apache.sshd.server.session.ServerSession;
 /// A host whose sshd is real, on a port of the loopback, and whose commands answer as a test says.
 public final class ScriptedHost implements AutoCloseable {
     public static final Address ADDRESS = new Address("127.0.0.1");
+
+    /// A deadline that is meant to expire, but only after the command has reached a host that is connected already.
+    public static final Duration TIME_TO_BEGIN = Duration.ofSeconds(4);
 
     private final Path directory;
     private final KeyPair userKey = keyPair();

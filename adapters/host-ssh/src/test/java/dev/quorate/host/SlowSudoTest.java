@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// after sudo.
 @Tag("programs")
 final class SlowSudoTest {
-    private static final Duration SHORT = Duration.ofMillis(1200);
 
     @TempDir
     private Path directory;
@@ -68,7 +68,7 @@ final class SlowSudoTest {
     @Test
     void an_act_that_it_holds_back_is_called_off_and_never_happens() throws Exception {
         host.connect(hosts);
-        assertThat(setAside(SHORT))
+        assertThat(LongDeadlines.except(() -> setAside(ScriptedHost.TIME_TO_BEGIN)))
                 .isInstanceOfSatisfying(
                         CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("this attempt changed nothing"));

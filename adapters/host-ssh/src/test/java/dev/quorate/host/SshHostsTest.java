@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
@@ -312,13 +313,15 @@ final class SshHostsTest {
     void a_host_that_takes_the_connection_and_says_nothing_is_a_timeout_in_time() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
-            var view = assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.observe(HOST, Optional.empty(), SHORT));
+            var view = assertTimeoutPreemptively(
+                    Await.DEADLINE, () -> LongDeadlines.except(() -> frozen.observe(HOST, Optional.empty(), SHORT)));
             assertThat(view)
                     .isInstanceOfSatisfying(
                             Unreached.class,
                             unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
             assertThat(assertTimeoutPreemptively(
-                            Await.DEADLINE, () -> frozen.execute(new Action.Fence(HOST, UNIT), SHORT)))
+                            Await.DEADLINE,
+                            () -> LongDeadlines.except(() -> frozen.execute(new Action.Fence(HOST, UNIT), SHORT))))
                     .as("nothing was sent, so nothing can have happened")
                     .isInstanceOf(CallOutcome.Refused.class);
         }
@@ -329,12 +332,18 @@ final class SshHostsTest {
         host.behave(shell -> shell.say("begun\n"));
         host.connect(hosts);
         var start = System.nanoTime();
-        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> hosts.execute(new Action.Fence(HOST, UNIT), SHORT)))
+        assertThat(assertTimeoutPreemptively(
+                        Await.DEADLINE,
+                        () -> LongDeadlines.except(
+                                () -> hosts.execute(new Action.Fence(HOST, UNIT), ScriptedHost.TIME_TO_BEGIN))))
                 .isInstanceOfSatisfying(
                         CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).isEqualTo("127.0.0.1: no answer came in time"));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT.minusMillis(50));
-        assertThat(host.lines().getFirst()).as("the time that the host got").startsWith("sudo -n timeout -k 1 0.");
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isGreaterThanOrEqualTo(ScriptedHost.TIME_TO_BEGIN.minusMillis(50));
+        assertThat(host.lines().getFirst())
+                .as("the time that the host got")
+                .containsPattern("^sudo -n timeout -k 1 [0-3]\\.");
         host.behave(shell -> {
             shell.say("begun\ndone\n");
             shell.exit(0);
@@ -372,7 +381,8 @@ final class SshHostsTest {
                 () -> hosts.execute(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), Await.DEADLINE));
         Thread.ofVirtual().start(copy);
         Await.latch("the copy runs", copying);
-        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(LongDeadlines.except(() -> hosts.observe(HOST, Optional.empty(), SHORT)))
+                .isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the copy ends", copy)).isEqualTo(new CallOutcome.Done(List.of("copied")));
     }
@@ -393,7 +403,8 @@ final class SshHostsTest {
         var fence = new FutureTask<>(() -> hosts.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the login has begun", dialed);
-        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(LongDeadlines.except(() -> hosts.observe(HOST, Optional.empty(), SHORT)))
+                .isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the fence ends", fence)).isEqualTo(new CallOutcome.Done(List.of("done")));
     }
@@ -401,7 +412,7 @@ final class SshHostsTest {
     @Test
     void a_look_that_does_not_end_is_a_timeout() {
         host.behave(shell -> shell.say("root\0yes\0"));
-        var view = hosts.observe(HOST, Optional.empty(), SHORT);
+        var view = LongDeadlines.except(() -> hosts.observe(HOST, Optional.empty(), SHORT));
         assertThat(view)
                 .isInstanceOfSatisfying(
                         Unreached.class,
@@ -426,7 +437,8 @@ final class SshHostsTest {
         var fence = new FutureTask<>(() -> hosts.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the action has begun", begun);
-        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(LongDeadlines.except(() -> hosts.observe(HOST, Optional.empty(), SHORT)))
+                .isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the fence ends", fence)).isEqualTo(new CallOutcome.Done(List.of("done")));
         Await.latch("the connection with the hanging look is closed afterwards", ended);

@@ -3,6 +3,7 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,10 +37,10 @@ final class SshDialer {
     /// A frozen host is noticed after three unanswered keepalives, sent two seconds apart.
     private static final int KEEPALIVE_SECONDS = 2;
 
-    private static final int MAX_KEEPALIVES = 3;
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(6);
 
     /// How long closing a channel, or a request of the protocol, may wait for the other side.
-    private static final int REQUEST_MILLIS = 3000;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
     /// OpenSSH's penalties on our address for a connection without a login, and for a refused key.
     private static final Duration NO_LOGIN_PENALTY = Duration.ofSeconds(1);
@@ -203,7 +204,9 @@ final class SshDialer {
             credentials.problems().stream()
                     .filter(loggedProblems::add)
                     .forEach(flaw -> LOG.warn("{}; another key still works", flaw));
-            client.getConnection().setTimeoutMs(REQUEST_MILLIS);
+            client.getConnection()
+                    .setTimeoutMs(
+                            Math.toIntExact(NetworkDeadline.of(REQUEST_TIMEOUT).toMillis()));
             client.getSocket().setSoTimeout(0);
             // Make closing discard undelivered data. Otherwise the kernel would keep sending it for minutes, and an
             // action could get our start signal after we have given up on it.
@@ -224,7 +227,8 @@ final class SshDialer {
     /// Enables keepalives. Must run before the client connects, because the client reads the setting only then.
     private static void enableKeepAlive(SSHClient client) {
         if (client.getConnection().getKeepAlive() instanceof KeepAliveRunner runner) {
-            runner.setMaxAliveCount(MAX_KEEPALIVES);
+            runner.setMaxAliveCount(
+                    Math.toIntExact(NetworkDeadline.of(MAX_SILENCE).toSeconds() / KEEPALIVE_SECONDS));
             runner.setKeepAliveInterval(KEEPALIVE_SECONDS);
         }
     }

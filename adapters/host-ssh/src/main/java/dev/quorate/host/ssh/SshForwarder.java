@@ -2,6 +2,7 @@ package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -170,7 +171,8 @@ final class SshForwarder implements IdleConnections.Connection {
             try {
                 echo.complete(client.getConnection()
                                 .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
-                                .tryRetrieve(KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                                .tryRetrieve(
+                                        NetworkDeadline.of(KEEPALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
                         != null);
             } catch (ConnectionException | TransportException e) {
                 echo.complete(e.getCause() == null && SshDialer.isAlive(client));

@@ -1,5 +1,6 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -97,7 +98,7 @@ final class StdinWriter extends OutputStream {
         });
         Thread.ofVirtual().name("ssh-write").start(task);
         try {
-            broken = !task.get(WRITE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            broken = !task.get(NetworkDeadline.of(WRITE_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             disconnect.run();
             throw new IOException("the network takes nothing", e);

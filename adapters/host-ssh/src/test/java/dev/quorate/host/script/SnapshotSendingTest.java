@@ -6,6 +6,7 @@ import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.host.ScriptResult;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
@@ -43,8 +44,6 @@ final class SnapshotSendingTest {
     private static final int LARGE = 64 * MIB;
     /// More than fits into the SSH window of 2 MiB, so the sender is still at work when the host has read 1 MiB.
     private static final int SEVERAL_WINDOWS = 8 * MIB;
-
-    private static final Duration SHORT = Duration.ofSeconds(2);
 
     @TempDir
     private Path directory;
@@ -199,7 +198,8 @@ final class SnapshotSendingTest {
             }
         });
         host.connect(hosts);
-        assertThat(send(sha256, SHORT)).isInstanceOf(CallOutcome.Unknown.class);
+        assertThat(LongDeadlines.except(() -> send(sha256, ScriptedHost.TIME_TO_BEGIN)))
+                .isInstanceOf(CallOutcome.Unknown.class);
         Await.latch("the script ends", ended);
         assertThat(names()).isEmpty();
     }

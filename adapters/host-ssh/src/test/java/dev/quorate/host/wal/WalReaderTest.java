@@ -7,6 +7,7 @@ import dev.quorate.core.port.WalResult;
 import dev.quorate.core.port.WalResult.NotRead;
 import dev.quorate.core.port.WalResult.Read;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.TestClock;
@@ -15,7 +16,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("programs")
 final class WalReaderTest {
-    private static final Duration SHORT = Duration.ofMillis(1200);
     private static final String DATA = "/var/lib/etcd2";
     private static final int MIB = 1024 * 1024;
 
@@ -185,7 +184,7 @@ final class WalReaderTest {
         host.behave(shell -> shell.say("begun\nfile 0000000000000000-0000000000000000.wal 64000000\n\n\u001f"));
 
         host.connect(hosts);
-        assertThat(hosts.readWal(ScriptedHost.ADDRESS, DATA, SHORT))
+        assertThat(LongDeadlines.except(() -> hosts.readWal(ScriptedHost.ADDRESS, DATA, ScriptedHost.TIME_TO_BEGIN)))
                 .isInstanceOfSatisfying(
                         NotRead.class, no -> assertThat(no.why()).contains("no answer came in time"));
 
