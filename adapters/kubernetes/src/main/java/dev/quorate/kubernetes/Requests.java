@@ -3,6 +3,7 @@ package dev.quorate.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.KubernetesReader;
@@ -26,7 +27,8 @@ final class Requests {
         this.api = api;
         this.namespace = namespace;
         this.clock = clock;
-        this.end = clock.elapsed().plus(deadline).minus(deadline.dividedBy(10));
+        var within = NetworkDeadline.of(deadline);
+        this.end = clock.elapsed().plus(within).minus(within.dividedBy(10));
     }
 
     static String pathOf(StatefulSetName set) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Instant;
@@ -135,6 +136,7 @@ final class PodLogReaderTest {
     }
 
     @Test
+    @RealDeadlines
     void waitsOnlyBrieflyForALostNode() {
         api.putPod("conditions:[{type:'Ready', status:'False'}, {type:'ContainersReady', status:'True'}]");
         api.answer(CURRENT, deadline -> {

@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes.api;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
@@ -14,6 +15,11 @@ import java.util.concurrent.TimeoutException;
 /// A point on the monotonic clock, `total` after the start of a call.
 record Deadline(long nanos, Duration total) {
     static Deadline after(Duration time) {
+        return afterExactly(NetworkDeadline.of(time));
+    }
+
+    /// For a time that normally runs out, or that the user of a socket has chosen.
+    static Deadline afterExactly(Duration time) {
         return new Deadline(System.nanoTime() + time.toNanos(), time);
     }
 

@@ -33,7 +33,7 @@ final class PortForwardSocket extends Socket {
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 var timeout = Optional.of(Duration.ofMillis(readTimeoutMillis)).filter(Duration::isPositive);
-                return length == 0 ? 0 : stream.read(into, from, length, timeout.map(Deadline::after));
+                return length == 0 ? 0 : stream.read(into, from, length, timeout.map(Deadline::afterExactly));
             }
         };
     }

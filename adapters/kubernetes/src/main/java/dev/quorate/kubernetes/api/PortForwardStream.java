@@ -104,8 +104,8 @@ final class PortForwardStream implements WebSocket.Listener {
     }
 
     /// The protocol reports a closed port, and has no word for an open one. So this waits a moment for the report.
-    synchronized void awaitRefusal(Duration time) throws IOException {
-        if (awaitNews(Optional.of(Deadline.after(time))) && !hasReceived) {
+    synchronized void awaitRefusal(Deadline until) throws IOException {
+        if (awaitNews(Optional.of(until)) && !hasReceived) {
             throwIfFailed();
         }
     }
@@ -144,7 +144,7 @@ final class PortForwardStream implements WebSocket.Listener {
         try {
             requireWebSocket().sendBinary(message, true).get();
         } catch (ExecutionException _) {
-            awaitRefusal(REASON_WAIT);
+            awaitRefusal(Deadline.after(REASON_WAIT));
             throw new SocketException("Broken pipe");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

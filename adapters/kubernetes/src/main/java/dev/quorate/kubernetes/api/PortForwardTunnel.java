@@ -85,7 +85,7 @@ public final class PortForwardTunnel implements SshTunnelPort {
         try {
             client.openWebSocket(path, PortForwardStream.PROTOCOL, stream, until);
             hasLoginFailed = false;
-            stream.awaitRefusal(REFUSAL_WAIT);
+            stream.awaitRefusal(Deadline.afterExactly(REFUSAL_WAIT));
             return socket;
         } catch (IOException | RuntimeException e) {
             socket.close();
@@ -117,7 +117,7 @@ public final class PortForwardTunnel implements SshTunnelPort {
     }
 
     private String remember(Url endpoint, String clause) {
-        recentFailures.put(endpoint, new RecentFailure(clause, Deadline.after(FAILURE_MEMORY)));
+        recentFailures.put(endpoint, new RecentFailure(clause, Deadline.afterExactly(FAILURE_MEMORY)));
         return clause;
     }
 

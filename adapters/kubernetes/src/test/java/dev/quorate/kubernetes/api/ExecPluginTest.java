@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import java.io.IOException;
@@ -108,7 +109,9 @@ final class ExecPluginTest extends ApiFixture {
     @Test
     void a_plugin_that_hangs_misses_the_deadline_and_ends_with_the_client() throws IOException {
         var client = clientRunning("echo $$ >pid.new; mv pid.new pid; exec tail -f /dev/null", "");
-        assertThat(failureOf(() -> client.get(POD, BRIEFLY)).why()).contains("./login has not answered within 2");
+        assertThat(failureOf(() -> LongDeadlines.except(() -> client.get(POD, BRIEFLY)))
+                        .why())
+                .contains("./login has not answered within 2");
         Await.until("the plugin", () -> Files.exists(folder.resolve("pid")));
         var plugin =
                 ProcessHandle.of(Long.parseLong(authority.read("pid").strip())).orElseThrow();

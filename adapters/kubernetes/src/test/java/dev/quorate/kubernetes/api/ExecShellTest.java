@@ -9,6 +9,7 @@ import dev.quorate.core.port.ContainerShell.Exited;
 import dev.quorate.core.port.ContainerShell.Lost;
 import dev.quorate.core.port.ContainerShell.NotStarted;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.fake.FakeExec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +29,10 @@ final class ExecShellTest extends ApiFixture {
     @BeforeEach
     void serveExec() throws IOException {
         server.on(EXEC, FakeExec::serve);
-        shell = clientAs(WITH_TOKEN).shell("store", "etcd-0", "helper");
+        var client = clientAs(WITH_TOKEN);
+        // The first handshake of a JVM is slow, and must not fall into a short deadline.
+        client.logIn(Await.DEADLINE);
+        shell = client.shell("store", "etcd-0", "helper");
     }
 
     @Test
@@ -66,7 +70,7 @@ final class ExecShellTest extends ApiFixture {
                                 exchange.upgradeTo(FakeExec.PROTOCOL);
                                 exchange.hang();
                             });
-            assertThat(shell.run(command, _ -> {}, _ -> {}, BRIEFLY))
+            assertThat(LongDeadlines.except(() -> shell.run(command, _ -> {}, _ -> {}, BRIEFLY)))
                     .isEqualTo(new Lost("the command did not end within 2 s", true));
             Await.until("no connection is left", () -> server.countConnections() == 0);
         }

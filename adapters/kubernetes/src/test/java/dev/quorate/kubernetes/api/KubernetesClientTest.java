@@ -3,6 +3,7 @@ package dev.quorate.kubernetes.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import java.io.IOException;
@@ -77,7 +78,9 @@ final class KubernetesClientTest extends ApiFixture {
         server.on(POD, exchange -> exchange.answer(429, "Too many requests", "Retry-After: 7"));
         var before = clock.now();
         assertThat(failureAt(POD).kind()).isEqualTo(Kind.THROTTLED);
-        assertThat(failureOf(() -> client.get(POD, BRIEFLY)).kind()).isEqualTo(Kind.THROTTLED);
+        assertThat(failureOf(() -> LongDeadlines.except(() -> client.get(POD, BRIEFLY)))
+                        .kind())
+                .isEqualTo(Kind.THROTTLED);
 
         assertThat(clock.now()).isEqualTo(before.plusSeconds(7));
         assertThat(server.requests())
@@ -88,7 +91,8 @@ final class KubernetesClientTest extends ApiFixture {
     @Test
     void a_server_that_hangs_or_is_away_is_named_and_no_connection_stays() throws IOException {
         server.on(POD, exchange -> exchange.hang());
-        assertThat(failureOf(() -> client.get(POD, BRIEFLY)).why())
+        assertThat(failureOf(() -> LongDeadlines.except(() -> client.get(POD, BRIEFLY)))
+                        .why())
                 .contains(server.url() + " does not answer within 2");
         Await.until("no connection", () -> server.countConnections() == 0);
         server.close();

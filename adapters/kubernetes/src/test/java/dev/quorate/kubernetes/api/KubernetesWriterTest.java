@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.fake.FakePod;
 import java.io.IOException;
@@ -95,7 +96,8 @@ final class KubernetesWriterTest extends ApiFixture {
         assertThat(server.requests()).hasSize(1);
         assertThat(failureOf(() -> patch(FakePod.UID, true)).mayHaveActed()).isFalse();
         server.on(POD, exchange -> exchange.hang());
-        assertThat(failureOf(() -> client.patch(POD, JSON.createObjectNode(), false, BRIEFLY))
+        assertThat(failureOf(() ->
+                                LongDeadlines.except(() -> client.patch(POD, JSON.createObjectNode(), false, BRIEFLY)))
                         .mayHaveActed())
                 .isTrue();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -107,7 +108,8 @@ final class PortForwardTunnelTest extends ApiFixture {
                 socket.getOutputStream().write(new byte[FLOOD_MIB * MIB]);
                 return true;
             });
-            assertThatThrownBy(() -> Deadline.after(BRIEFLY).await(writer)).isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(() -> Deadline.afterExactly(BRIEFLY).await(writer))
+                    .isInstanceOf(SocketTimeoutException.class);
             assertThat(sent).hasValueLessThan(FLOOD_MIB);
 
             tunnel.close();
@@ -193,11 +195,12 @@ final class PortForwardTunnelTest extends ApiFixture {
         assertThat(tunnel.findFailure(ENDPOINT)).isEmpty();
 
         server.on(FORWARD, exchange -> exchange.hang());
-        assertThat(tunnel.findFailure(ENDPOINT).orElseThrow())
+        assertThat(LongDeadlines.except(() -> tunnel.findFailure(ENDPOINT).orElseThrow()))
                 .startsWith("the kubelet of the node node2 does not answer");
 
         server.on(POD, exchange -> exchange.hang());
-        assertThat(tunnel.findFailure(ENDPOINT).orElseThrow()).contains(server.url() + " does not answer");
+        assertThat(LongDeadlines.except(() -> tunnel.findFailure(ENDPOINT).orElseThrow()))
+                .contains(server.url() + " does not answer");
         Await.until("no connection", () -> server.countConnections() == 0);
     }
 
