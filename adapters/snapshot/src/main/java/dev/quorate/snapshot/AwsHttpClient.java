@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class AwsHttpClient implements AutoCloseable {
         http = network.newClient()
                 .proxy(bypassesProxy ? HttpClient.Builder.NO_PROXY : network.proxySelector())
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
+                .connectTimeout(NetworkDeadline.of(CONNECT_TIMEOUT))
                 .build();
     }
 

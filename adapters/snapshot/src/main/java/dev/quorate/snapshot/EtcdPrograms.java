@@ -1,6 +1,7 @@
 package dev.quorate.snapshot;
 
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public record EtcdPrograms(List<Path> folders) {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (var out = process.getInputStream()) {
-                if (!process.waitFor(VERSION_TIMEOUT)) {
+                if (!process.waitFor(NetworkDeadline.of(VERSION_TIMEOUT))) {
                     return Optional.empty();
                 }
                 var versionOutput =

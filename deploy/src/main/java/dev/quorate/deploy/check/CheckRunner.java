@@ -7,6 +7,7 @@ import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.access.StallAwareDeadline;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.wiring.ConnectedCluster;
@@ -166,7 +167,7 @@ public final class CheckRunner {
         var begun = System.nanoTime();
         var results = new ArrayList<CheckLine>();
         for (var runningCheck : parts) {
-            results.addAll(await(runningCheck, begun, within));
+            results.addAll(await(runningCheck, begun, NetworkDeadline.of(within)));
         }
         return results;
     }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,19 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Runs OpenSSH's own programs, because only they read `~/.ssh/config` as the user's `ssh` does.
 record OpenSsh(Map<String, String> environment) {
-    private static final int TIMEOUT_SECONDS = 15;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final String CONFIG_FILE_PREFIX = "debug1: Reading configuration data ";
 
     /// `name` is what the person's own `ssh` calls the host, and `options` what an inventory adds to that call.
@@ -223,7 +224,7 @@ record OpenSsh(Map<String, String> environment) {
                     .redirectErrorStream(true)
                     .start();
             try (var output = process.inputReader()) {
-                return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                return process.waitFor(NetworkDeadline.of(TIMEOUT))
                         ? output.lines().toList()
                         : List.of();
             } finally {

@@ -21,6 +21,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -159,6 +160,7 @@ final class CheckRunnerTest {
     }
 
     @Test
+    @RealDeadlines
     void a_look_that_never_ends_is_a_failure_within_the_deadline() throws InterruptedException {
         assertThat(lines(new ScriptedPorts(100), Duration.ofMillis(1)))
                 .filteredOn(line -> line.startsWith("fail"))
@@ -170,6 +172,7 @@ final class CheckRunnerTest {
 
     /// The looks go on only when the checkup has missed its deadline and asks the clock why.
     @Test
+    @RealDeadlines
     void a_machine_that_is_short_of_cpu_waits_longer_and_says_so() throws InterruptedException {
         var held = new ScriptedPorts(7);
         var starved = new Clock() {
@@ -180,7 +183,7 @@ final class CheckRunnerTest {
 
             @Override
             public Duration recentStall() {
-                var _ = held.observe(ScriptedPorts.endpoint(1), Duration.ZERO);
+                held.countLook();
                 return Duration.ofSeconds(20);
             }
 

@@ -175,6 +175,11 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
         return Objects.requireNonNull(hosts.get(host), host.toString());
     }
 
+    /// Counts as one look, without waiting for the others, which may not have begun.
+    void countLook() {
+        together.countDown();
+    }
+
     private void meet() {
         together.countDown();
         try {
