@@ -2,6 +2,7 @@ package dev.quorate.host.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.ScriptResult;
 import java.io.IOException;
@@ -135,7 +136,6 @@ final class RenewalToolsScriptTest {
                 "fill tls old|mv tls before; fill v2 new; ln -s v2 tls",
                 "fill tls old|fill v2 new; ln -sf ../v2/server.key ../v2/server.crt ../v2/ca.crt tls",
                 "fill v1 old; ln -s v1 tls|fill v2 new; ln -sfn v2 tls",
-                "fill v1 old; ln -s v1 tls|fill v2 new; rm v2/ca.crt; ln -sfn v2 tls",
                 "fill v1 old; ln -s v1 tls|rm tls; fill tls new",
                 "fill v1/x old; ln -s v1 now; ln -s now/x tls|fill v2/x new; ln -sfn v2 now",
                 "fill etc/x old; ln -s etc/x tls|mv etc before; fill etc/x new",
@@ -147,9 +147,27 @@ final class RenewalToolsScriptTest {
     void a_command_that_swaps_a_folder_or_link_is_noticed_and_etcd_can_read_the_result(String layoutAndCommand)
             throws Exception {
         var parts = layoutAndCommand.split("\\|", 2);
-        shell("umask 027; " + parts[0]);
+        assertReadableAfterSwap(parts[0], parts[1]);
+    }
+
+    /// Another user's link must lead to a file of that user, and a missing file has no owner.
+    @Test
+    void only_a_link_of_root_may_lead_to_a_new_folder_without_the_ca() throws Exception {
+        var layout = "fill v1 old; ln -s v1 tls";
+        var command = "fill v2 new; rm v2/ca.crt; ln -sfn v2 tls";
+        if (SmallDisk.isRoot()) {
+            assertReadableAfterSwap(layout, command);
+        } else {
+            shell(layout);
+            assertThat(renew(command).status()).isEqualTo(3);
+            assertServed("old");
+        }
+    }
+
+    private void assertReadableAfterSwap(String layout, String command) throws IOException, InterruptedException {
+        shell("umask 027; " + layout);
         var access = "stat -L -c %a tls tls/server.key tls/server.crt tls/ca.crt";
-        succeeded(renew(parts[1]));
+        succeeded(renew(command));
         assertThat(shell(access)).containsExactly("750", "640", "640", "640");
         succeeded(run("install", ""));
         assertThat(shell(access)).containsExactly("750", "640", "640", "640");
