@@ -4,14 +4,14 @@
 slow_class_seconds=10
 progress_seconds=15
 
-# Reduces Maven's log to its warnings and errors, and two lines for each class.
-progress_by_class() { sed -un '/^\[INFO\]/!p; /^\[INFO\] \(Compiling\|Running\|Tests run\|Quorate.*FAILURE\)/p'; }
+# Reduces Maven's log to its warnings and errors, and two lines for each class. The jar of `contract` is empty on purpose.
+progress_by_class() { sed -un '/JAR will be empty/d; /^\[INFO\]/!p; /^\[INFO\] \(Compiling\|Running\|Tests run\|Quorate.*FAILURE\)/p'; }
 
 # The same for hundreds of classes, with a line now and then.
 progress_by_time() {
   local line since=$SECONDS next=0 tests=0
   while IFS= read -r line; do
-    [[ $line == '[INFO]'* ]] || say "$line"
+    [[ $line == '[INFO]'* || $line == *'JAR will be empty'* ]] || say "$line"
     [[ $line =~ Tests\ run:\ ([0-9]+).*\ in\ dev\.quorate\.(.*) ]] || continue
     tests=$((tests + BASH_REMATCH[1]))
     if ((SECONDS >= next)); then
