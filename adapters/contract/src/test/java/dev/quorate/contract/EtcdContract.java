@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What an EtcdPort promises on a cluster of three members, of either generation. Each test gets its own untouched
@@ -96,6 +97,7 @@ public abstract class EtcdContract {
     }
 
     @Test
+    @Tag("slow")
     void a_frozen_member_is_silent_when_the_deadline_is_over_and_answers_when_it_thaws() {
         settled();
         freezeMember(1);
@@ -108,6 +110,7 @@ public abstract class EtcdContract {
     }
 
     @Test
+    @Tag("slow")
     void a_member_without_a_quorum_answers_but_is_not_current() {
         settled();
         killMember(1);
@@ -119,6 +122,7 @@ public abstract class EtcdContract {
     }
 
     @Test
+    @Tag("slow")
     void a_member_without_a_quorum_tells_whom_it_lists_by_itself() {
         var members = current(settled().getFirst()).members();
         killMember(1);
@@ -155,6 +159,7 @@ public abstract class EtcdContract {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_does_not_answer_tells_no_hash_and_why() {
         settled();
         killMember(1);
@@ -217,6 +222,7 @@ public abstract class EtcdContract {
 
     /// The removal is in the leader's log and may or may not commit once the others are back. Only a look shows which.
     @Test
+    @Tag("slow")
     void a_call_that_ran_into_its_deadline_is_unknown_until_somebody_looks() {
         settled();
         letTimePass(CONNECTED);

@@ -10,6 +10,7 @@ import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Further promises of an EtcdPort for v3 members, which behave as etcd 3.4 does. An add needs all voters connected
@@ -121,6 +122,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
     }
 
     @Test
+    @Tag("slow")
     void a_member_without_a_quorum_still_gives_a_snapshot() {
         settled();
         killMember(1);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the connections that glances keep.
 @Tag("programs")
+@Tag("slow")
 final class GlanceTest {
     private static final Duration SHORT = Duration.ofMillis(500);
 

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Runs the port's contract tests against a real etcd.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 @Tag("programs")
 final class GrpcEtcdTest extends EtcdV3Contract {
     private final WallClock clock = new WallClock();
@@ -66,6 +65,7 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_is_compacted_up_to_its_last_write_tells_the_hash_of_what_is_left() throws Exception {
         var at = cluster.endpoints().getFirst();
         try (var client = Client.builder().endpoints(URI.create(at.toString())).build()) {
@@ -81,6 +81,7 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     }
 
     @Test
+    @Tag("slow")
     void a_hash_covers_all_up_to_its_revision_and_nothing_from_before_a_compaction() throws Exception {
         var at = cluster.endpoints().getFirst();
         try (var client = Client.builder().endpoints(URI.create(at.toString())).build()) {

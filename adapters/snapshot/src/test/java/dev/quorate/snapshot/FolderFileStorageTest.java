@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("programs")
+@Tag("slow")
 final class FolderFileStorageTest extends PlaceContract {
 
     @Override

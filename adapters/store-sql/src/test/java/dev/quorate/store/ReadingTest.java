@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate record` reads while the bot writes, and changes nothing.
 @Tag("programs")
+@Tag("slow")
 final class ReadingTest {
     @TempDir
     Path directory;

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whatever people write or paste, reading it ends soon, and makes no vote, order or plan of it.
+@Tag("slow")
 final class AnyTextTest {
     private static final ClusterName PROD = new ClusterName("prod");
     private static final ClusterName TEST = new ClusterName("test");

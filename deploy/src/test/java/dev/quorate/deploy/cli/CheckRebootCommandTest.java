@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The exit codes, `--wait` and `--json` of `quorate check reboot`, on simulated clusters and a real store.
+@Tag("slow")
 final class CheckRebootCommandTest {
     @TempDir
     private Path temporary;

@@ -24,8 +24,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class PageContentTest {
 
     private final PageStage stage = new PageStage(Map.of("prod", OPS, "west", OPS, "zulu", OPS));

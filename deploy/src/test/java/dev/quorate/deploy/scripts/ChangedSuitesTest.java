@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Which pieces of the suites `deploy/test changed` runs.
 @Tag("programs")
+@Tag("slow")
 final class ChangedSuitesTest {
     private StubbedCheckout checkout;
 

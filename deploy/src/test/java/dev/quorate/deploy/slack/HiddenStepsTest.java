@@ -8,9 +8,11 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a plan that is too long for its card: every way to approve it requires that all of it is readable.
+@Tag("slow")
 final class HiddenStepsTest {
     private static final Map<String, String> WORDS = Map.of("reason", "nobody can write", "cluster", "lost");
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The plans for pods, and what is refused before the card, on recordings of a real Kubernetes.
 @Tag("programs")
+@Tag("slow")
 final class PodPlansTest {
     private static final String REPLACE = "replace member etcd-1";
     private static final String RESTART = "restart member etcd-1";

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the commands that make a pod a new member are printed, and when they are withheld.
 @Tag("programs")
+@Tag("slow")
 final class PodRepairsTest {
     private static final String REPLACE = "replace member etcd-1";
     private static final String HOLD = "HELD-FOR-REPAIR";

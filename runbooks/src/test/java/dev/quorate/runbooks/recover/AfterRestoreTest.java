@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A restore gives the cluster another id and other revisions, and the bot has to live with both.
+@Tag("slow")
 class AfterRestoreTest {
     private static final String RESTORE = "restore cluster from latest";
     private static final List<Integer> ALL = List.of(1, 2, 3);

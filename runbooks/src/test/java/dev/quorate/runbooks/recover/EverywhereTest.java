@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The most advanced copy is kept on every version, wherever the settings are stored, with discovery or a static list,
 /// and on learners too.
+@Tag("slow")
 class EverywhereTest {
     private static final String LIST =
             "node1=http://10.0.1.1:2380,node2=http://10.0.1.2:2380,node3=http://10.0.1.3:2380";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// The most advanced copy of the data is never given up, whichever members are healthy.
 @Tag("simulations")
+@Tag("slow")
 class FurthestCopyTest {
     private static RunbookCall asking(String line, Scene scene) {
         return new RunbookCall(new RecoverCluster(), "recover cluster from " + line, scene);

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A new member that replays a long log raises no alarm.
+@Tag("slow")
 class QuotaOverrideTest {
     private static final long GIB = 1L << 30;
     private static final String REPLACE = "replace member 10.0.1.2";

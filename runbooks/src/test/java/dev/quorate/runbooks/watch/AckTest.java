@@ -6,11 +6,13 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.notice.Notice;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Who is on an incident, and what happens while nobody is.
+@Tag("slow")
 final class AckTest {
     private WatchingBot bot = new WatchingBot(true, "prod");
 

@@ -6,8 +6,10 @@ import dev.quorate.core.cluster.HostExam;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class HostCheckTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final long MIB = 1 << 20;

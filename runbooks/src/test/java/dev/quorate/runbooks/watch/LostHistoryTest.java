@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Lost data stays lost until somebody repairs it or accepts it, however much clients write.
+@Tag("slow")
 final class LostHistoryTest {
     private static final String LOST = "The cluster has lost data";
     private static final String HEALTHY = "prod is healthy";

@@ -7,11 +7,13 @@ import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nothing but `quiet` holds back the call for a lost quorum or lost data, and what only looks like one calls nobody.
+@Tag("slow")
 final class OutagesTest {
     private static final String NO_QUORUM = "prod is without quorum";
     private static final String LOST = "The cluster has lost data";

@@ -11,10 +11,12 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.runbooks.stage.Golden;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class WatchTest {
 
     private final WatchingBot bot;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs change-certificates.sh on files of this machine. It does not look into them.
 @Tag("programs")
+@Tag("slow")
 final class CertificateScriptTest {
     private static final Address HOST = new Address("10.0.1.1");
     private static final String SUFFIX = "quorate-1";

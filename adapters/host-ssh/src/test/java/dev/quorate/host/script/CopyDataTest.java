@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the real script: it leaves a complete copy with its checksums, or no copy.
 @Tag("programs")
+@Tag("slow")
 final class CopyDataTest {
     private static final String NO_SPACE_LEFT = "the partial result was discarded";
 

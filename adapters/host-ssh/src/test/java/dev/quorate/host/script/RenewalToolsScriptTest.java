@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs change-certificates.sh with stand-ins for the tools that renew certificates. etcd's files are in `tls`.
 @Tag("programs")
+@Tag("slow")
 final class RenewalToolsScriptTest {
     private static final String SUFFIX = "quorate-1";
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Quorate trusts the hosts that OpenSSH trusts. Of those that OpenSSH refuses, it warns of some and refuses the
 /// rest.
 @Tag("programs")
+@Tag("slow")
 final class OpenSshTrustTest {
     private static final KeyPair HOST = generate("EC", 256);
     private static final KeyPair OTHER = generate("EC", 384);

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A host with a key of each type, as every host has them, and what a known-hosts file may say of it.
 @Tag("programs")
+@Tag("slow")
 final class PinnedHostKeysTest {
     private static final KeyPair RSA = rsa();
     private static final KeyPair P256 = elliptic("secp256r1");

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("programs")
+@Tag("slow")
 final class PortForwardTunnelTest extends ApiFixture {
     private static final Url ENDPOINT = new Url("https", "etcd-0.etcd.store.svc", 2379);
     private static final String FORWARD = POD + "/portforward";

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The owner of a shared database's tables cannot act in anybody's name without the key.
 @ExtendWith(Postgres.Shared.class)
 @Tag("programs")
+@Tag("slow")
 final class ForgedRowsTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Instant NOW = Instant.parse("2026-11-22T02:11:40Z");

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A record that was tampered with does not match its hashes, and verification says where.
+@Tag("slow")
 final class RecordVerificationTest {
     private static final RunId FIRST = new RunId("20261122-021140-7f3a91c2");
     private static final RunId SECOND = new RunId("20261122-031140-8e3a91c2");
