@@ -32,8 +32,9 @@ public record InteractionHandler<M>(
             return;
         }
         try {
+            var timeout = NetworkDeadline.of(HANDLER_TIMEOUT);
             var keeping = Thread.ofVirtual().name("keeping").start(() -> handleBlocking(incoming));
-            keeping.join(NetworkDeadline.of(HANDLER_TIMEOUT));
+            keeping.join(timeout);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

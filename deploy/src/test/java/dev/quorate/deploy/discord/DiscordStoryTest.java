@@ -11,9 +11,11 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,10 +212,19 @@ final class DiscordStoryTest {
     @Test
     @Tag("slow")
     void whoever_gave_a_command_that_could_not_be_kept_is_told_alone() throws InterruptedException {
+        var mayFail = new Semaphore(0);
         try (var other = DiscordStage.opened(_ -> _ -> {
+            mayFail.acquireUninterruptibly();
             throw new IllegalStateException("the disk is full");
         })) {
-            other.person(BOB).commands(OPS, "quorate health").awaitAnswer();
+            // The reply needs the acknowledgment, which comes only when the wait for the store has run out.
+            var command = LongDeadlines.except(() -> {
+                var sent = other.person(BOB).commands(OPS, "quorate health");
+                Await.until("the command at the store", mayFail::hasQueuedThreads);
+                return sent;
+            });
+            mayFail.release();
+            command.awaitAnswer();
 
             Await.until(
                     "the word",
