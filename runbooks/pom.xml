@@ -16,6 +16,8 @@
   <properties>
     <!-- The simulation runs virtual threads on its own scheduler, and abandons the threads of a crashed bot. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm.args>
+    <!-- These tests take longer than those of all adapters, and deploy waits for them. -->
+    <test.forks>2</test.forks>
     <test.compilers>${test.simulationCompilers}</test.compilers>
   </properties>
 

@@ -32,7 +32,7 @@ show_output_of_failures() { # LOG
   local class file
   for class in $(sed -n 's/^\[ERROR\] Tests run: .* in //p' "$1"); do
     for file in {.,adapters}/*/target/surefire-reports/"$class"-output.txt; do
-      [[ ! $file -nt $logs/began ]] || { say $'\n'"The end of $file:" && tail -n 30 "$file"; }
+      [[ ! -s $file || ! $file -nt $logs/began ]] || { say $'\n'"The end of $file:" && tail -n 30 "$file"; }
     done
   done
 }

@@ -16,10 +16,12 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class HttpListenerTest {
     private static final int BETWEEN_BYTES_MILLIS = 100;
     private static final Routes ROUTES = Routes.NONE

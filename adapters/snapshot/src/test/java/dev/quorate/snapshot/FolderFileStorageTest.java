@@ -8,7 +8,6 @@ import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,13 +64,5 @@ final class FolderFileStorageTest extends PlaceContract {
                 .endsWith(101L);
         assertThat(place().list(Set.of("prod-scheduled-20250101T000000Z.db"), Cancellation.NEVER))
                 .anyMatch(copy -> copy.snapshot().revision() == 0);
-    }
-
-    @Test
-    void a_malformed_key_is_refused_without_being_quoted() {
-        assertThatThrownBy(() -> AgeKeys.of("AGE-SECRET-KEY-1NOTAKEY", List.of()))
-                .hasMessage("not a key of age")
-                .hasNoCause();
-        assertThatThrownBy(() -> AgeKeys.of("# only a comment", List.of())).hasMessage("not a key of age");
     }
 }

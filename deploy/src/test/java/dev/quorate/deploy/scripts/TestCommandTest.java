@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What `deploy/test` runs, and that no failure gets past it.
 @Tag("programs")
+@Tag("slow")
 final class TestCommandTest {
     private StubbedCheckout checkout;
 

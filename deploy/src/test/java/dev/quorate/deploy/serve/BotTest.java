@@ -66,6 +66,15 @@ final class BotTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    /// The kernel tells the bot who connects, so a run without root can only see the refusal.
+    private void assertOnlyRootSpeaksAs(String person, String... identity) {
+        if ("root".equals(System.getProperty("user.name"))) {
+            assertThat(chat(0, "--as", person, "-c", "whoami")).contains(identity);
+        } else {
+            assertThat(chat(2, "--as", person, "-c", "whoami")).containsIgnoringCase("only root");
+        }
+    }
+
     @Test
     void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws ListenException {
         var bot = start();
@@ -86,7 +95,7 @@ final class BotTest {
         folder.write(
                 ConfigurationFolder.CONSOLE_ONLY.replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}"));
         var bot = start();
-        assertThat(chat(0, "--as", "alice", "-c", "whoami")).contains("alice");
+        assertOnlyRootSpeaksAs("alice", "alice");
         assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
@@ -96,10 +105,8 @@ final class BotTest {
                 .replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}")
                 .replace("alice: {unix: alice,", "alice.smith: {unix: asmith,"));
         var bot = start();
-        assertThat(chat(0, "--as", "alice.smith", "-c", "whoami"))
-                .contains("unix:asmith")
-                .contains("alice.smith");
-        assertThat(chat(0, "--as", "asmith", "-c", "whoami")).contains("alice.smith");
+        assertOnlyRootSpeaksAs("alice.smith", "unix:asmith", "alice.smith");
+        assertOnlyRootSpeaksAs("asmith", "alice.smith");
         assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 

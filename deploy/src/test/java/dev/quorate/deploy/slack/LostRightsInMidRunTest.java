@@ -8,10 +8,12 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The bot loses its token or is removed from the channel, while a plan waits and while it runs. Console users can
 /// continue; nobody decides from Slack meanwhile.
+@Tag("slow")
 final class LostRightsInMidRunTest {
     private static final String ALPHA = "alpha";
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two bots that take turns, each with a clock of its own that goes on when the test says so.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("programs")
+@Tag("slow")
 final class LeaderElectionTest {
     private static final Duration LEASE = Duration.ofMinutes(5);
 

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `restart members` on a whole bot with a simulated cluster, which 10.0.1.2 leads.
+@Tag("slow")
 class RestartMembersTest {
     private static final String ONE = "StopMember UnmaskAndReload Start";
     private static final String ALL = ONE + " " + ONE + " MoveLeader " + ONE;

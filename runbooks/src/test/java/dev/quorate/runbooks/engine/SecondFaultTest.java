@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A second fault meets a start of etcd, on a whole bot. 10.0.1.2 leads, and the members have a static list.
+@Tag("slow")
 class SecondFaultTest {
     private static final Version NEW = new Version(3, 6, 17);
 

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What people ask before a plan, while one is open, and afterwards. The data of 10.0.1.2 is gone.
+@Tag("slow")
 final class SituationsTest {
     private static final String REPLACE = "replace member 10.0.1.2";
 

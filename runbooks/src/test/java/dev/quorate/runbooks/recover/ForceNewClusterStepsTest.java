@@ -9,12 +9,14 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a recovery does with data when it does not go as planned.
+@Tag("slow")
 class ForceNewClusterStepsTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
 

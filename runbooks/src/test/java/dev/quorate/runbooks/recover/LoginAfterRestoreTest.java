@@ -9,11 +9,13 @@ import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A restore of a snapshot whose users are not those of the cluster.
+@Tag("slow")
 class LoginAfterRestoreTest {
     private static final String RESTORE = "restore cluster from latest because it is time";
 

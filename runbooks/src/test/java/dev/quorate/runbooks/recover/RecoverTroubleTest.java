@@ -14,9 +14,11 @@ import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests further failures during disaster recovery, and the two approvers that it needs.
+@Tag("slow")
 class RecoverTroubleTest {
     private static final String ASK = "recover cluster from 10.0.1.1";
     private static final String WHY = " because the rack lost power";

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A cluster that has several versions of its data, of which people choose one.
+@Tag("slow")
 final class SplitRecoveryTest {
     private final TestBot bot = new TestBot(3);
     private final SimulatedMachines machines = new SimulatedMachines(bot.cluster, bot.clock);

@@ -24,9 +24,11 @@ import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The recovery of a cluster whose last data is a learner's, or a removed member's.
+@Tag("slow")
 class SurvivorWithoutVoteTest {
     private static final String ASK = "recover cluster from 10.0.1.2 lost 10.0.1.1";
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Injects lost answers, lost requests and "not now" at every changing action. The bot finds out by a look and does
 /// nothing twice.
+@Tag("slow")
 class InjectedFailuresTest {
     private static final String ALL =
             "Fence RemoveMember AddLearner WriteDropIn UnmaskAndReload Start Promote" + " RemoveDropIn Reload";

@@ -7,11 +7,13 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// All voters are healthy, and one of them holds other data.
+@Tag("slow")
 class OtherDataTest {
     @Test
     void a_run_does_not_end_well_while_a_member_holds_other_data() throws InterruptedException {

@@ -6,9 +6,11 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A cluster of five, which can lose another member while one is down.
+@Tag("slow")
 final class MarginTest {
     @AutoClose
     private final WatchingBot bot;

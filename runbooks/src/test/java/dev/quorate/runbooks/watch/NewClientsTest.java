@@ -8,12 +8,14 @@ import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The watch's own connections go on working when no new client gets in.
+@Tag("slow")
 final class NewClientsTest {
     private static final String OUTAGE = "prod is down for new clients";
 

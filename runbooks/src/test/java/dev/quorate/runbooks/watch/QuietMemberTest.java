@@ -7,12 +7,14 @@ import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `quiet member` excuses one member, and nothing else.
+@Tag("slow")
 final class QuietMemberTest {
     @AutoClose
     private final WatchingBot bot;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("programs")
+@Tag("slow")
 final class ExecShellTest extends ApiFixture {
     private static final String EXEC = POD + "/exec";
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 @Tag("programs")
+@Tag("slow")
 final class KubeconfigTest extends ApiFixture {
     private static final KubeconfigChoice DEFAULT = new KubeconfigChoice(Optional.empty(), Optional.empty());
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("programs")
+@Tag("slow")
 final class KubernetesClientTest extends ApiFixture {
     private KubernetesClient client;
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("programs")
+@Tag("slow")
 final class KubernetesWriterTest extends ApiFixture {
     private static final ObjectMapper JSON = new ObjectMapper();
 
