@@ -15,8 +15,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 public final class LongDeadlines
         implements BeforeAllCallback, TestInstancePreConstructCallback, BeforeEachCallback, AfterEachCallback {
 
-    /// These tests cut connections, freeze hosts or measure, so they need the deadlines that users have.
-    private static final Set<String> TAGS_WITH_REAL_DEADLINES = Set.of("lab", "long");
+    /// The long tests of these suites cut connections, freeze processes or measure. Like all tests on real hosts, they
+    /// need the deadlines that users have.
+    private static final Set<String> FAULT_SUITES = Set.of("adapters", "chats", "crashes", "store", "benchmarks");
 
     public interface Call<T, E extends Exception> {
         T run() throws E;
@@ -69,7 +70,9 @@ public final class LongDeadlines
     }
 
     private static boolean keepsRealDeadlines(ExtensionContext context) {
-        return !Collections.disjoint(context.getTags(), TAGS_WITH_REAL_DEADLINES)
+        var tags = context.getTags();
+        return tags.contains("lab")
+                || (tags.contains("long") && !Collections.disjoint(tags, FAULT_SUITES))
                 || AnnotationSupport.isAnnotated(context.getElement(), RealDeadlines.class)
                 || context.getParent().filter(LongDeadlines::keepsRealDeadlines).isPresent();
     }

@@ -9,6 +9,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -130,6 +131,7 @@ final class WatchedChatsTest {
     }
 
     @Test
+    @RealDeadlines
     void an_alertmanager_that_hangs_holds_back_no_call_and_each_chat_has_a_button_for_ack()
             throws InterruptedException {
         alertmanager.hangs = true;
@@ -165,6 +167,7 @@ final class WatchedChatsTest {
     }
 
     @Test
+    @RealDeadlines
     void a_lost_quorum_is_called_and_ended_while_the_store_refuses_every_write() throws SQLException {
         try (var _ = new Serving();
                 var store = DriverManager.getConnection(
@@ -189,6 +192,7 @@ final class WatchedChatsTest {
     }
 
     @Test
+    @RealDeadlines
     void a_lost_quorum_that_takes_the_bots_database_with_it_is_called(@TempDir Path data) throws IOException {
         try (var database = PostgresServer.in(data)) {
             folder.write(Files.readString(folder.file())
