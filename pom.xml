@@ -941,6 +941,8 @@
         <pit.classes>dev.quorate.core.${pit.package}.*</pit.classes>
         <pit.specs>dev.quorate.core.*</pit.specs>
         <pit.threshold>90</pit.threshold>
+        <!-- PIT takes over the tags that Surefire leaves out, and needs the slow tests of the guards. -->
+        <test.excludedGroups>lab,long</test.excludedGroups>
       </properties>
       <build>
         <plugins>
