@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
-import java.lang.management.ManagementFactory;
+import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,18 +27,17 @@ class AnyLineTest {
     @Test
     void ten_thousand_lines_never_throw_take_less_than_half_a_millisecond_each_and_yield_only_harmless_values() {
         var grammar = GrammarTest.grammar();
-        var threads = ManagementFactory.getThreadMXBean();
         var lines = lines();
+        var parsed = new ArrayList<ParsedCommand>();
+        var took = ProcessorTime.of(() -> lines.forEach(line -> parsed.add(parse(grammar, line))));
         var understood = 0;
-        var took = 0L;
-        for (var line : lines) {
-            var began = threads.getCurrentThreadCpuTime();
-            var heard = parse(grammar, line);
-            took += threads.getCurrentThreadCpuTime() - began;
+        for (var at = 0; at < lines.size(); at++) {
+            var line = lines.get(at);
+            var heard = parsed.get(at);
             understood += heard instanceof ParsedCommand.NotUnderstood ? 0 : 1;
             assertThat(values(heard)).as("seed %s, line [%s]", SEED, line).allMatch(AnyLineTest::isSafe);
         }
-        assertThat(Duration.ofNanos(took)).isLessThan(Duration.ofSeconds(5));
+        assertThat(took).isLessThan(Duration.ofSeconds(5));
         assertThat(understood)
                 .as("lines that were understood, or this test could not fail")
                 .isGreaterThan(500);

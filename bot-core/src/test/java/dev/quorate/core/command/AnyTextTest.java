@@ -3,7 +3,7 @@ package dev.quorate.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
-import java.lang.management.ManagementFactory;
+import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -63,7 +63,6 @@ final class AnyTextTest {
 
     @Test
     void the_longest_message_of_one_repeated_piece_is_read_within_two_seconds() {
-        var threads = ManagementFactory.getThreadMXBean();
         Stream.of(
                         "who ",
                         "a",
@@ -83,12 +82,10 @@ final class AnyTextTest {
                         "step 1, ",
                         "if it ")
                 .forEach(piece -> {
-                    var began = threads.getCurrentThreadCpuTime();
-                    assertThat(meaning(PasswordMasker.mask("etcdctl --user " + piece.repeat(61_000 / piece.length()))))
-                            .isNotNull();
-                    assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - began))
-                            .as(piece)
-                            .isLessThan(Duration.ofSeconds(2));
+                    var text = "etcdctl --user " + piece.repeat(61_000 / piece.length());
+                    var took = ProcessorTime.of(
+                            () -> assertThat(meaning(PasswordMasker.mask(text))).isNotNull());
+                    assertThat(took).as(piece).isLessThan(Duration.ofSeconds(2));
                 });
     }
 

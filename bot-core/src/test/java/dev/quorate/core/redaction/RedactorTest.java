@@ -2,7 +2,7 @@ package dev.quorate.core.redaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ManagementFactory;
+import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -220,13 +220,7 @@ final class RedactorTest {
             })
     void hostile_text_costs_no_more_than_its_length(String unit) {
         var text = unit.repeat(200_000 / unit.length());
-        var start = cpuTime();
-        assertThat(redaction.redact(text)).isNotNull();
-        assertThat(Duration.ofNanos(cpuTime() - start)).isLessThan(Duration.ofSeconds(3));
-    }
-
-    /// Returns this thread's CPU time, so that other load on the machine does not count.
-    private static long cpuTime() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        var took = ProcessorTime.of(() -> assertThat(redaction.redact(text)).isNotNull());
+        assertThat(took).isLessThan(Duration.ofSeconds(3));
     }
 }
