@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,13 +16,11 @@ import java.util.Optional;
 
 /// A real etcd of one member on loopback, and etcdctl for it.
 public final class OneEtcd implements AutoCloseable {
-    private static final int TRIES = 5;
-
     private final Path home;
     private final List<String> flags;
     private final Optional<Path> snapshot;
-    private int port;
-    private int peerPort;
+    private final int port = FreePorts.claim();
+    private final int peerPort = FreePorts.claim();
     private Process process;
     private int starts;
 
@@ -39,34 +36,13 @@ public final class OneEtcd implements AutoCloseable {
         this.snapshot = snapshot;
         this.home = Files.createDirectories(home);
         this.flags = List.of(flags);
-        process = startOnFreePorts();
-    }
-
-    /// Any connection on this machine may take a free port before etcd listens on it.
-    private Process startOnFreePorts() throws IOException {
-        while (true) {
-            port = freePort();
-            peerPort = freePort();
-            try {
-                return start();
-            } catch (IOException e) {
-                if (starts >= TRIES || !String.valueOf(e.getMessage()).contains("address already in use")) {
-                    throw e;
-                }
-            }
-        }
+        process = start();
     }
 
     /// The folders of the programs that the tests use.
     public static List<Path> programs() {
         return List.of(
                 EtcdBinary.path().resolveSibling(""), EtcdBinary.etcdctl().resolveSibling(""));
-    }
-
-    public static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     public Url url() {

@@ -3,11 +3,9 @@ package dev.quorate.contract;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,21 +13,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// etcd processes on this machine's loopback, with their data in a temporary directory. Each is ended by its
 /// own id.
 public final class RealCluster implements AutoCloseable {
-    /// Below the kernel's ephemeral port range, so that no connection takes one of our ports.
-    private static final int LOWEST_PORT = 20_000;
 
-    private static final int HIGHEST_PORT = 32_000;
     private static final String JOINED = "joined";
-    private static final Set<Integer> CLAIMED = ConcurrentHashMap.newKeySet();
 
     private final Path binary;
     private final String scheme;
@@ -44,8 +35,9 @@ public final class RealCluster implements AutoCloseable {
         this.scheme = scheme;
         this.more = more;
         directory = Files.createTempDirectory("quorate-etcd-");
-        clientPorts = IntStream.range(0, size).map(_ -> freePort()).boxed().toList();
-        peerPorts = IntStream.range(0, size).map(_ -> freePort()).boxed().toList();
+        clientPorts =
+                IntStream.range(0, size).map(_ -> FreePorts.claim()).boxed().toList();
+        peerPorts = IntStream.range(0, size).map(_ -> FreePorts.claim()).boxed().toList();
     }
 
     public static RealCluster start(int size) {
@@ -73,16 +65,6 @@ public final class RealCluster implements AutoCloseable {
             return cluster;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    public static int freePort() {
-        var random = new Random();
-        while (true) {
-            var port = random.nextInt(LOWEST_PORT, HIGHEST_PORT);
-            if (CLAIMED.add(port) && isFree(port)) {
-                return port;
-            }
         }
     }
 
@@ -119,14 +101,14 @@ public final class RealCluster implements AutoCloseable {
 
     /// Starts the member that was added to the running cluster at this peer URL. Returns its client URL.
     public Url join(Url peerUrl) {
-        var client = new Url(scheme, "127.0.0.1", freePort());
+        var client = new Url(scheme, "127.0.0.1", FreePorts.claim());
         start(JOINED, client, peerUrl.toString(), "existing");
         return client;
     }
 
     /// A v2 proxy of this cluster, as `--proxy on` makes one.
     public Url proxy() {
-        var client = new Url("http", "127.0.0.1", freePort());
+        var client = new Url("http", "127.0.0.1", FreePorts.claim());
         var command = List.of(
                 binary.toString(),
                 "--proxy=on",
@@ -252,15 +234,6 @@ public final class RealCluster implements AutoCloseable {
             return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (IOException _) {
-            return false;
         }
     }
 }

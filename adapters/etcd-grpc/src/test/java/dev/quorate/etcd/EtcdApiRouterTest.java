@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -207,7 +208,7 @@ final class EtcdApiRouterTest {
 
     @Test
     void nobody_at_all_is_silence_as_ever() {
-        var nowhere = new Url("http", "127.0.0.1", RealCluster.freePort());
+        var nowhere = new Url("http", "127.0.0.1", FreePorts.claim());
         assertThat(etcd.observe(nowhere, Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,

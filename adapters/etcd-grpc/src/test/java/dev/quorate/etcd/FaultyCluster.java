@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import io.etcd.jetcd.api.KVGrpc;
@@ -75,7 +76,7 @@ final class FaultyCluster implements AutoCloseable {
 
     /// A learner joins and answers.
     void join() {
-        var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
+        var peerUrl = new Url("http", "127.0.0.1", FreePorts.claim());
         var now = seen(size + "/" + size);
         if (!(ask(new Change.AddLearner(peerUrl), now, true) instanceof CallOutcome.Done)) {
             throw new AssertionError("etcd took no learner");

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import io.etcd.jetcd.ByteSequence;
@@ -168,7 +169,7 @@ final class GrpcEtcdTest extends EtcdV3Contract {
 
     @Override
     protected Url newPeerUrl() {
-        return new Url("http", "127.0.0.1", RealCluster.freePort());
+        return new Url("http", "127.0.0.1", FreePorts.claim());
     }
 
     @Override

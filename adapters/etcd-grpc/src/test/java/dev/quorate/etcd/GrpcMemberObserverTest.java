@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -148,7 +149,7 @@ final class GrpcMemberObserverTest {
     @Test
     void a_learner_answers_for_itself_and_is_promoted_when_it_is_in_sync() {
         var via = cluster.endpoints().getFirst();
-        var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
+        var peerUrl = new Url("http", "127.0.0.1", FreePorts.claim());
         assertThat(decided(new EtcdCall.Add(peerUrl, true), via)).isInstanceOf(CallOutcome.Done.class);
         var client = cluster.join(peerUrl);
         var learner = Await.value("the learner answers", () -> answered(client));

@@ -11,6 +11,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.net.URI;
@@ -119,7 +120,7 @@ final class HttpEtcdTest extends EtcdV2Contract {
 
     @Override
     protected Url newPeerUrl() {
-        return new Url("http", "127.0.0.1", RealCluster.freePort());
+        return new Url("http", "127.0.0.1", FreePorts.claim());
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
@@ -87,7 +88,7 @@ final class HttpLoginTest {
     }
 
     private CallOutcome add(HttpEtcd etcd) {
-        var url = new Url("http", "127.0.0.1", RealCluster.freePort());
+        var url = new Url("http", "127.0.0.1", FreePorts.claim());
         return etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE);
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
@@ -199,7 +200,7 @@ final class LoginInRepairTest {
     }
 
     private void joinsAndIsPromoted(GrpcEtcd adding, GrpcEtcd etcd) {
-        var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
+        var peerUrl = new Url("http", "127.0.0.1", FreePorts.claim());
         assertThat(adding.call(new EtcdCall.Add(peerUrl, true), first, Await.DEADLINE))
                 .isInstanceOf(CallOutcome.Done.class);
         var learner = cluster.join(peerUrl);

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
@@ -214,6 +215,6 @@ final class LoginTest {
     }
 
     private static Url peerUrl() {
-        return new Url("http", "127.0.0.1", RealCluster.freePort());
+        return new Url("http", "127.0.0.1", FreePorts.claim());
     }
 }

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
-import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ServerVerdict;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -181,6 +181,6 @@ final class PredictedVerdictTest {
     }
 
     private static Url newMember() {
-        return new Url("http", "127.0.0.1", RealCluster.freePort());
+        return new Url("http", "127.0.0.1", FreePorts.claim());
     }
 }

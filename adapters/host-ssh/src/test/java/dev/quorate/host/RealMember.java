@@ -8,10 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,14 +21,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A cluster of one real etcd on this machine's loopback, asked over its HTTP gateway.
 public final class RealMember implements AutoCloseable {
-    private static final int LOWEST_PORT = 20_000;
-    private static final int HIGHEST_PORT = 32_000;
+
     private static final Duration NO_ANSWER = Duration.ofMillis(500);
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -38,8 +34,8 @@ public final class RealMember implements AutoCloseable {
     private final Path data;
     private final int snapshotCount;
     private final List<String> more;
-    private final String client = "http://127.0.0.1:" + freePort();
-    private final String peer = "http://127.0.0.1:" + freePort();
+    private final String client = "http://127.0.0.1:" + FreePorts.claim();
+    private final String peer = "http://127.0.0.1:" + FreePorts.claim();
     private Process process;
 
     /// `snapshotCount`: etcd takes a snapshot each time that many entries were applied.
@@ -114,7 +110,7 @@ public final class RealMember implements AutoCloseable {
     }
 
     public void addAbsentVoter() throws IOException, InterruptedException {
-        post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
+        post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + FreePorts.claim() + "\"]}");
     }
 
     private void unanswered(String path, String body) throws IOException, InterruptedException {
@@ -246,18 +242,5 @@ public final class RealMember implements AutoCloseable {
 
     private static String base64(byte[] bytes) {
         return Base64.getEncoder().encodeToString(bytes);
-    }
-
-    private static int freePort() {
-        var random = new Random();
-        while (true) {
-            var port = random.nextInt(LOWEST_PORT, HIGHEST_PORT);
-            try (var socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                return port;
-            } catch (IOException _) {
-                // The port is taken; try another.
-            }
-        }
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
-import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -33,7 +33,7 @@ final class S3FileStorageTest extends PlaceContract {
 
     @BeforeAll
     static void start() throws IOException {
-        var port = OneEtcd.freePort();
+        var port = FreePorts.claim();
         address = URI.create("http://127.0.0.1:" + port);
         server = new ProcessBuilder("../../deploy/testbed/s3-server", data.toString(), Integer.toString(port))
                 .redirectErrorStream(true)

@@ -68,7 +68,6 @@ final class IncidentTablesTest {
 
     @Test
     @Tag("slow")
-    @Tag("store")
     @ExtendWith(Postgres.Shared.class)
     void postgresql_keeps_incidents_apart_from_the_runs(Postgres postgres, @TempDir Path folder) {
         try (var bot = new LoneBot(postgres.database())) {

@@ -1,6 +1,7 @@
 package dev.quorate.store;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ public final class Postgres implements AutoCloseable {
     static Postgres start() {
         try {
             return new Postgres(EmbeddedPostgres.builder()
+                    .setPort(FreePorts.claim())
                     .setServerConfig("listen_addresses", "127.0.0.1")
                     .setServerConfig("fsync", "on")
                     .setServerConfig("full_page_writes", "on")

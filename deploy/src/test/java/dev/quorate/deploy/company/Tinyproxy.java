@@ -1,9 +1,9 @@
 package dev.quorate.deploy.company;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +18,7 @@ final class Tinyproxy implements AutoCloseable {
 
     /// `more` is further lines of its configuration.
     Tinyproxy(Path folder, String more) throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.claim();
         var settings = Files.writeString(
                 folder.resolve("tinyproxy-" + port),
                 "Listen 127.0.0.1\nPort %d\nBind %s\nTimeout %d\nBasicAuth bot %s\n%s\n"

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.postgres;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.store.PostgresqlAddress;
 import dev.quorate.store.PostgresqlAuditRecord;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -26,7 +27,7 @@ public final class PostgresServer implements AutoCloseable {
 
     private PostgresServer(Path data) {
         this.data = data;
-        this.server = start(0);
+        this.server = start(FreePorts.claim());
     }
 
     public static PostgresServer in(Path folder) {

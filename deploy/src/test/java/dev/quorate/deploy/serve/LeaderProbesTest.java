@@ -9,6 +9,7 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.http.monitoring.LeaderResources;
@@ -38,14 +39,14 @@ final class LeaderProbesTest {
 
     @Test
     void readiness_and_the_series_of_clusters_move_with_the_lead() throws Exception {
-        var first = MonitoredBot.freePort();
+        var first = FreePorts.claim();
         try (var client = HttpClient.newBuilder()
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .build();
                 var database = PostgresServer.in(folder);
                 var ada = served("ada", database, first)) {
             awaits(client, first, "/readyz", "ok");
-            var second = MonitoredBot.freePort();
+            var second = FreePorts.claim();
             try (var _ = served("bea", database, second)) {
                 awaits(client, second, "/readyz", "I stand by.");
                 awaits(client, second, "/healthz", "ok");

@@ -6,6 +6,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.core.watch.alert.AlertReceiver;
@@ -17,9 +18,6 @@ import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,7 +40,7 @@ final class MonitoredBot implements AutoCloseable {
     final ScriptedChat chat = bot.chat;
     final WebServer web = new WebServer("1.2.3", clock);
     final LoopHeartbeat heartbeat = new LoopHeartbeat(clock);
-    final int port = freePort();
+    final int port = FreePorts.claim();
     final Engine engine;
 
     private final HttpClient client = HttpClient.newBuilder()
@@ -125,14 +123,6 @@ final class MonitoredBot implements AutoCloseable {
                     HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
-        }
-    }
-
-    static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

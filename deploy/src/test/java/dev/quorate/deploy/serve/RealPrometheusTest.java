@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -67,7 +68,7 @@ final class RealPrometheusTest {
                 var client = HttpClient.newBuilder()
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .build()) {
-            var address = "127.0.0.1:" + MonitoredBot.freePort();
+            var address = "127.0.0.1:" + FreePorts.claim();
             var prometheus = prometheus(address, bot.port);
             try {
                 Await.until(

@@ -6,6 +6,7 @@ import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -15,8 +16,6 @@ import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ final class ServedPageTest {
     @Test
     void a_link_from_the_console_opens_the_page_and_only_a_removal_signs_out() throws IOException {
         cluster.wipeMemberData(2);
-        var port = freePort();
+        var port = FreePorts.claim();
         var http = "http: {listen: " + port + "}\n";
         var browser = new Visitor("http://127.0.0.1:" + port);
 
@@ -121,11 +120,5 @@ final class ServedPageTest {
                         "-c",
                         words);
         return printed.toString(StandardCharsets.UTF_8);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -11,14 +11,13 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.store.PostgresqlAuditRecord;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -78,10 +77,8 @@ final class StandbyListenerTest {
         return new ServedBot(own, database, choices, cluster, cluster);
     }
 
-    private static URI address() throws IOException {
-        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return URI.create("http://127.0.0.1:" + probe.getLocalPort());
-        }
+    private static URI address() {
+        return URI.create("http://127.0.0.1:" + FreePorts.claim());
     }
 
     /// Checks whether the bot answers a Slack request that has no effect. It returns 200 once it knows its identity.

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.EtcdBinary;
-import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.io.Writer;
@@ -55,7 +55,7 @@ final class ClusterDiscoveryTest {
             """);
         closedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         nowhere = "127.0.0.1:" + closedPort.getLocalPort();
-        var urls = Stream.generate(() -> "http://127.0.0.1:" + RealCluster.freePort())
+        var urls = Stream.generate(() -> "http://127.0.0.1:" + FreePorts.claim())
                 .limit(6)
                 .toList();
         first = urls.get(0).replace("http", "https");

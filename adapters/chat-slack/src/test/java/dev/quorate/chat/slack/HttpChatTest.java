@@ -13,11 +13,10 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +33,7 @@ final class HttpChatTest {
     void a_mention_through_http_is_answered_to_the_asker_alone() throws Exception {
         var clock = new WallClock();
         var store = new MemoryAuditRecord().toStore();
-        var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.claim());
         try (var slack = FakeSlack.start(clock)) {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");
             var settings = new SlackSettings(
@@ -73,11 +72,5 @@ final class HttpChatTest {
 
     private static Outgoing answer(IncomingMessage said) {
         return new Outgoing(said.place(), new Notice.Answered("heard " + said.text(), Notice.Audience.ASKER));
-    }
-
-    private static int freePort() throws IOException {
-        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
-        }
     }
 }
