@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 @Tag("house")
 final class TestTagsTest {
 
-    private static final Set<String> STARTERS = Set.of("ProcessBuilder", "EtcdBinary", "EmbeddedPostgres");
+    /// The last two are the product's own.
+    private static final Set<String> STARTERS =
+            Set.of("ProcessBuilder", "EtcdBinary", "EmbeddedPostgres", "SshRouteFinder", "OpenSsh");
+
     private static final Pattern LEFT_OUT = Pattern.compile("(?m)^@Tag\\(\"(programs|house|long|lab)\"\\)");
     private static final Pattern WORD = Pattern.compile("\\w+");
 
