@@ -134,9 +134,10 @@ final class SuitesTest {
 
     @Test
     void every_class_of_a_piece_has_the_tag_of_its_suite() {
+        var tagsByFile = sources.stream().collect(Collectors.toMap(file -> file, file -> tags(Tree.text(file))));
         for (var suite : suites) {
             var tagged = sources.stream()
-                    .filter(file -> tags(Tree.text(file)).contains(suite))
+                    .filter(file -> tagsByFile.get(file).contains(suite))
                     .map(file -> file.getFileName().toString().replace(".java", ""))
                     .toList();
 

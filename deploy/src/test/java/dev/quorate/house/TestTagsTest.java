@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 @Tag("house")
 final class TestTagsTest {
 
-    /// The last two are the product's own.
+    /// The last three are the product's own.
     private static final Set<String> STARTERS =
-            Set.of("ProcessBuilder", "EtcdBinary", "EmbeddedPostgres", "SshRouteFinder", "OpenSsh");
+            Set.of("ProcessBuilder", "EtcdBinary", "EmbeddedPostgres", "SshRouteFinder", "EtcdPrograms", "ExecPlugin");
 
     private static final Pattern LEFT_OUT = Pattern.compile("(?m)^@Tag\\(\"(programs|house|long|lab)\"\\)");
     private static final Pattern WORD = Pattern.compile("\\w+");
