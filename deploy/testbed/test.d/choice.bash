@@ -3,7 +3,7 @@
 # gets the same as CI.
 
 budget_seconds=900
-# No piece is shorter than four minutes, so without this the end of the budget would often stay unused.
+# Most pieces take four minutes or more, so without this the end of the budget would often stay unused.
 overrun_seconds=90
 latest_commits=20
 
