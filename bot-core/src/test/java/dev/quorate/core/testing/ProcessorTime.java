@@ -18,12 +18,18 @@ public final class ProcessorTime {
     /// The fixed job's time on an ordinary machine, with only Java's first compiler.
     private static final Duration USUAL = Duration.ofMillis(10);
 
+    static {
+        // Until the job is compiled, the machine would look slower than it is, and a limit would be too lenient.
+        for (var round = 0; round < 15; round++) {
+            runFixedJob();
+        }
+    }
+
     private ProcessorTime() {}
 
     /// Returns the time that the work would take on an ordinary machine, or on this one if it is faster.
     public static Duration of(Runnable work) {
         var taken = nanosOf(work);
-        // The first rounds also pay for the compiler.
         var fixedJob = LongStream.range(0, 3)
                 .map(_ -> nanosOf(ProcessorTime::runFixedJob))
                 .min()
