@@ -1,7 +1,6 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeCounter;
-import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
@@ -39,12 +38,9 @@ final class ChangeLogJob {
     /// So long the first snapshot waits for the log to begin.
     private static final Duration MAX_START_TIME = Duration.ofSeconds(15);
 
-    /// If a snapshot did not help, the next one is not taken early for this long.
-    private static final Duration EARLY_SNAPSHOT_DELAY = Duration.ofMinutes(5);
-
     private final ChangeLogIndex log;
     private final SnapshotIndex index;
-    private final ChangeLogSettings settings;
+    private final EarlySnapshotPolicy earlySnapshots;
     private final SnapshotFetcher fetcher;
     private final SnapshotNotifier notifier;
     private final Host host;
@@ -55,13 +51,6 @@ final class ChangeLogJob {
     private final List<Loop> loops = new ArrayList<>();
     private volatile Duration startedAt;
     private Duration nextCleanupAt;
-
-    /// What the log needs a snapshot for, and the need that the last snapshot was taken for.
-    private volatile Optional<String> need = Optional.empty();
-
-    private volatile Optional<Attempt> lastAttempt = Optional.empty();
-
-    private record Attempt(Optional<String> need, Duration at) {}
 
     /// - `isLeading`: throws once the work must end
     /// - `isRunning`: whether a plan is changing this cluster
@@ -84,12 +73,13 @@ final class ChangeLogJob {
             SnapshotNotifier notifier,
             Host host) {
         this.index = index;
-        this.settings = settings;
+
         this.fetcher = fetcher;
         this.notifier = notifier;
         this.host = host;
         clock = index.clock();
         log = new ChangeLogIndex(index, settings);
+        earlySnapshots = new EarlySnapshotPolicy(log, settings);
         calls = new OffSiteCaller(host.threads(), clock);
         restorer = new PointInTimeRestorer(log, fetcher, host.snapshotsInUse(), host.isLeading());
         text = new ChangeLogNoticeText(index.ports().cluster());
@@ -151,29 +141,8 @@ final class ChangeLogJob {
                 && clock.elapsed().minus(startedAt).compareTo(MAX_START_TIME) < 0;
     }
 
-    /// Snapshots are named after their second, so two cannot be taken in one.
-    boolean wantsSnapshot() {
-        var wanted = need;
-        return wanted.isPresent()
-                && lastAttempt
-                        .filter(last -> clock.elapsed()
-                                        .minus(last.at())
-                                        .compareTo(
-                                                last.need().equals(wanted)
-                                                        ? EARLY_SNAPSHOT_DELAY
-                                                        : Duration.ofSeconds(2))
-                                < 0)
-                        .isEmpty();
-    }
-
-    /// Any snapshot that is taken now meets the need of now, also one that housekeeping has not noticed yet.
-    void noteSnapshotAttempt() {
-        try {
-            need = findNeed(log.refresh());
-        } catch (IOException e) {
-            LOG.debug("the change log of {} cannot be listed", index.ports().cluster(), e);
-        }
-        lastAttempt = Optional.of(new Attempt(need, clock.elapsed()));
+    EarlySnapshotPolicy earlySnapshots() {
+        return earlySnapshots;
     }
 
     void testReplay(Cancellation cancel) throws IOException {
@@ -190,31 +159,10 @@ final class ChangeLogJob {
                         : Optional.of(progress.failure()
                                 .map(IoErrorText::describe)
                                 .orElse("I receive the changes more slowly than clients write them")));
-        need = findNeed(log.refresh());
+        earlySnapshots.update(log.refresh());
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());
         return log.pollInterval();
-    }
-
-    /// After a break, the cluster may have lost its data, and a snapshot of that would become `latest`.
-    private Optional<String> findNeed(ChangeLogCatalog catalog) {
-        var timeline = log.recorder().progress().unsealed().map(ChangeLogFile::timeline);
-        var current = catalog.stretches().reversed().stream()
-                .filter(stretch -> timeline.equals(Optional.of(stretch.timeline())))
-                .findFirst();
-        var isBroken = log.state().interruptions().stream()
-                .anyMatch(one -> one.cause() == ChangeLogState.Cause.BREAK && !one.isOver());
-        if (current.isEmpty() || isBroken) {
-            return Optional.empty();
-        }
-        var stretch = current.get();
-        if (stretch.bases().isEmpty()) {
-            return Optional.of("start " + stretch.timeline().number() + " "
-                    + stretch.start().revision());
-        }
-        return catalog.sizeOf(catalog.listFilesSinceSnapshot()) > settings.maxBytes() / 2
-                ? Optional.of("size " + stretch.bases().getFirst().fileName())
-                : Optional.empty();
     }
 
     /// The watch reports what lasts. A gap ends with the next snapshot, before the watch has seen it.

@@ -69,7 +69,7 @@ final class LocalSnapshotJob {
     }
 
     private boolean isWantedByChangeLog() {
-        return changeLog.filter(ChangeLogJob::wantsSnapshot).isPresent();
+        return changeLog.filter(job -> job.earlySnapshots().wantsSnapshot()).isPresent();
     }
 
     /// For another thread, since the one that takes snapshots may be stuck.
@@ -126,7 +126,7 @@ final class LocalSnapshotJob {
         var began = clock.elapsed();
         try {
             cancel.throwIfCanceled();
-            changeLog.ifPresent(ChangeLogJob::noteSnapshotAttempt);
+            changeLog.ifPresent(job -> job.earlySnapshots().noteSnapshotAttempt());
             if (!isSwept) {
                 ports.folder().deleteLeftovers(ports.scheduledPrefix());
                 isSwept = true;
