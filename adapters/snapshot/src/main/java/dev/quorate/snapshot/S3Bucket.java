@@ -5,13 +5,14 @@ import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.net.URI;
 
-/// An S3-compatible bucket, addressed by path, and the key to it.
+/// An S3-compatible bucket, and the key to it.
 ///
-/// - `server`: without a path
+/// - `server`: without a path. Unless `isPathStyle`, its host name begins with the bucket
 /// - `prefix`: empty, or ends with a slash
 public record S3Bucket(
         URI server,
         String name,
+        boolean isPathStyle,
         String prefix,
         String region,
         S3Credentials credentials,

@@ -45,6 +45,9 @@ final class S3Client implements AutoCloseable {
         // A bucket with Object Lock takes no data without this header.
         var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5AsBase64(body)) : Map.<String, String>of();
         var answer = sendRenewingKey(() -> signRequest(method, key, query, headers, body), new byte[0]);
+        if (key.isEmpty() && answer.errorCode().equals("NoSuchKey")) {
+            throw answer.toException(adviseOnUrl(key));
+        }
         if (!answer.isOk() && !(method == HttpMethod.DELETE && answer.isNotFound())) {
             throw toException(answer);
         }
@@ -56,7 +59,17 @@ final class S3Client implements AutoCloseable {
         return send(method, key, query, body)
                 .parseXml()
                 .filter(xml -> !xml.name().equalsIgnoreCase("html"))
-                .orElseThrow(() -> new IOException(bucket.server() + " does not answer as S3 does. Check `url`"));
+                .orElseThrow(
+                        () -> new IOException(bucket.server() + " does not answer as S3 does. " + adviseOnUrl(key)));
+    }
+
+    /// A server whose host name has the bucket takes a listing by path for the download of an object.
+    private String adviseOnUrl(String key) {
+        if (!key.isEmpty() || !bucket.isPathStyle()) {
+            return "Check `url`";
+        }
+        return "Check `url`. If its host name is BUCKET.HOST, write https://HOST/BUCKET/" + bucket.name() + "/"
+                + bucket.prefix() + " and set `force-path-style: false` under `s3`";
     }
 
     /// Returns fewer bytes at the end of the object. May overwrite and return `spareBuffer`.
@@ -101,12 +114,18 @@ final class S3Client implements AutoCloseable {
                     return new ResponseInputStream(() -> {}, 200, Map.of(), InputStream.nullInputStream());
                 })
                 .build();
-        var request =
-                (object.isEmpty() ? signer.path(bucket.name()) : signer.path(bucket.name(), object)).method(method);
+        var request = signer.path(pathOf(object)).method(method);
         query.forEach(request::query);
         headers.forEach(request::header);
         var _ = (body.length > 0 ? request.requestBody(body) : request).response();
         return signed.getFirst();
+    }
+
+    private String pathOf(String object) {
+        if (!bucket.isPathStyle()) {
+            return object;
+        }
+        return object.isEmpty() ? bucket.name() : bucket.name() + "/" + object;
     }
 
     private static String md5AsBase64(byte[] body) {
@@ -130,6 +149,8 @@ final class S3Client implements AutoCloseable {
                         "Renew the credentials from " + bucket.credentials().describeSource();
                     case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
                         "Check that `url` and `region` (now " + bucket.region() + ") name the bucket's region";
+                    case "SecondLevelDomainForbidden", "PathStyleDomainForbidden", "VirtualHostDomainRequired" ->
+                        "The server wants the bucket in the host name. Set `force-path-style: false` under `s3`";
                     case "NoSuchBucket" -> "Create the bucket " + bucket.name() + ", or correct `url`";
                     case "RequestTimeTooSkewed" -> "Check the clock of my machine";
                     default -> "";

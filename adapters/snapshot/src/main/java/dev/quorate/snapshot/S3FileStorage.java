@@ -26,7 +26,7 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
     /// A file up to this size needs no buffer for a whole part.
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;
 
-    /// Enough for 50,000 snapshots.
+    /// Enough for 50,000 snapshots, or a month of a change log.
     private static final int MAX_LIST_PAGES = 100;
 
     @Override
@@ -45,6 +45,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         public List<Entry> listEntries() throws IOException {
             var entries = new ArrayList<Entry>();
             var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
+            // Alibaba OSS would send only 100 a page.
+            query.put("max-keys", "1000");
             for (var pages = 0; pages < MAX_LIST_PAGES; pages++) {
                 var page = s3.sendForXml(HttpMethod.GET, "", query, new byte[0]);
                 for (var object : page.childrenWithName("Contents")) {
@@ -59,7 +61,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                 }
                 query.put("continuation-token", S3Client.childText(page, "NextContinuationToken"));
             }
-            throw new IOException("its list has more than " + MAX_LIST_PAGES + " pages");
+            throw new IOException(
+                    "its list has more than " + MAX_LIST_PAGES + " pages. Delete old files under " + prefix);
         }
 
         private static long parseSize(XmlElement object) throws IOException {

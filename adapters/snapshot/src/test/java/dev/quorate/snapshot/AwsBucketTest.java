@@ -80,7 +80,14 @@ final class AwsBucketTest {
     private FileStorage shelf(String kind) {
         return new S3FileStorage(
                 new S3Bucket(
-                        aws.url(), "backups", "", "eu-west-1", credentials(kind), Network::withJavaDefaults, aws.clock),
+                        aws.url(),
+                        "backups",
+                        true,
+                        "",
+                        "eu-west-1",
+                        credentials(kind),
+                        Network::withJavaDefaults,
+                        aws.clock),
                 "prod");
     }
 
@@ -220,6 +227,19 @@ final class AwsBucketTest {
         aws.next.add(Reply.error(403, "AccessDenied", "No s3:ListBucket for hush-ASIA1, " + "0f".repeat(32)));
         assertThatThrownBy(() -> list(shelf("session")))
                 .hasMessageEndingWith("403 AccessDenied: No s3:ListBucket for [hidden], [hidden]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SecondLevelDomainForbidden",
+                "PathStyleDomainForbidden",
+                "VirtualHostDomainRequired",
+                "NoSuchKey"
+            })
+    void a_refusal_of_the_path_style_names_the_setting(String code) {
+        aws.next.add(Reply.error(403, code, ""));
+        assertThatThrownBy(() -> list(shelf("session"))).hasMessageContaining("`force-path-style: false`");
     }
 
     @Test

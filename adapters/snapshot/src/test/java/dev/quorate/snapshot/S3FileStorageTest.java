@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import dev.quorate.contract.S3Server;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.testing.Await;
-import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -28,44 +25,49 @@ final class S3FileStorageTest extends PlaceContract {
     @TempDir
     static Path data;
 
-    private static Process server;
-    private static URI address;
+    private static S3Server server;
 
     @BeforeAll
     static void start() throws IOException {
-        var port = FreePorts.claim();
-        address = URI.create("http://127.0.0.1:" + port);
-        server = new ProcessBuilder("../../deploy/testbed/s3-server", data.toString(), Integer.toString(port))
-                .redirectErrorStream(true)
-                .redirectOutput(data.resolve("log").toFile())
-                .start();
-        Await.until("the server takes a file", () -> takesAFile() || !server.isAlive());
-        assertThat(server.isAlive()).as(Files.readString(data.resolve("log"))).isTrue();
-    }
-
-    private static boolean takesAFile() {
-        try (var s3 = new S3Client(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
-            return s3.send(HttpMethod.PUT, "ready", Map.of(), new byte[1]).isOk();
-        } catch (IOException _) {
-            return false;
+        server = new S3Server(Path.of("../.."), data);
+        try (var s3 = new S3Client(bucket("backups", S3Server.SECRET), Cancellation.NEVER)) {
+            server.awaitFirstWrite(() -> s3.send(HttpMethod.PUT, "ready", Map.of(), new byte[1]));
         }
     }
 
     @AfterAll
     static void stop() {
-        server.destroyForcibly().onExit().join();
+        server.close();
     }
 
     private static S3Bucket bucket(String name, String secret) {
         return new S3Bucket(
-                address,
+                server.url(),
                 name,
+                true,
                 "etcd/",
                 "us-east-1",
-                new S3Credentials(
-                        () -> new CredentialSource.Stored("the test", () -> new S3AccessKey("test", secret, ""))),
+                credentials(secret),
                 Network::withJavaDefaults,
                 new SettableClock(Fixtures.NOON));
+    }
+
+    private static S3Credentials credentials(String secret) {
+        return new S3Credentials(
+                () -> new CredentialSource.Stored("the test", () -> new S3AccessKey(S3Server.KEY_ID, secret, "")));
+    }
+
+    private EncryptedStorage atBucketHost(String name, boolean isPathStyle, String prefix) throws Exception {
+        var bucket = new S3Bucket(
+                server.urlOf("backups"),
+                name,
+                isPathStyle,
+                prefix,
+                "us-east-1",
+                credentials(S3Server.SECRET),
+                server::network,
+                new SettableClock(Fixtures.NOON));
+        return new EncryptedStorage(new S3FileStorage(bucket, cluster()), place().keys());
     }
 
     private String cluster() {
@@ -74,7 +76,30 @@ final class S3FileStorageTest extends PlaceContract {
 
     @Override
     FileStorage shelf() {
-        return new S3FileStorage(bucket("backups", "secret-of-the-test"), cluster());
+        return new S3FileStorage(bucket("backups", S3Server.SECRET), cluster());
+    }
+
+    @Test
+    void both_styles_find_the_same_copies() throws Exception {
+        var byHost = atBucketHost("backups", false, "etcd/");
+
+        assertThat(byHost.put(Fixtures.random(home.resolve("parts.db"), 9 << 20), Cancellation.NEVER))
+                .isTrue();
+
+        assertThat(byHost.testAccess()).isEmpty();
+        assertThat(byHost.list(Cancellation.NEVER)).hasSize(1).isEqualTo(place().list(Cancellation.NEVER));
+    }
+
+    @Test
+    void a_prefix_that_was_taken_for_the_bucket_is_explained_and_its_copies_are_found_afterwards() throws Exception {
+        var misread = atBucketHost("copies", true, "eu/");
+        assertThat(misread.put(Fixtures.random(home.resolve("old.db"), 100), Cancellation.NEVER))
+                .isTrue();
+
+        assertThatThrownBy(() -> misread.list(Cancellation.NEVER))
+                .hasMessageContaining("https://HOST/BUCKET/copies/eu/ and set `force-path-style: false`");
+        assertThat(atBucketHost("backups", false, "copies/eu/").list(Cancellation.NEVER))
+                .hasSize(1);
     }
 
     @Test
@@ -82,7 +107,7 @@ final class S3FileStorageTest extends PlaceContract {
         var wrong = new EncryptedStorage(new S3FileStorage(bucket("backups", "another"), "prod"), place().keys());
 
         assertThatThrownBy(wrong::testAccess)
-                .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");
+                .hasMessage(server.url() + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");
     }
 
     @Test
@@ -100,7 +125,7 @@ final class S3FileStorageTest extends PlaceContract {
 
     @Test
     void the_next_upload_removes_the_parts_of_a_bot_that_was_killed() throws Exception {
-        try (var s3 = new S3Client(bucket("backups", "secret-of-the-test"), Cancellation.NEVER)) {
+        try (var s3 = new S3Client(bucket("backups", S3Server.SECRET), Cancellation.NEVER)) {
             var prefix = "etcd/" + cluster() + "/";
             s3.send(HttpMethod.POST, prefix + "old.db.age", Map.of("uploads", ""), new byte[0]);
             var open = Map.of("uploads", "", "prefix", prefix);

@@ -27,8 +27,15 @@ public record SnapshotSettings(
 
     public record Folder(Path path) implements Target {}
 
-    /// `prefix` is empty, or ends with a slash.
-    public record S3(URI server, String bucket, String prefix, String region, S3Login login, Optional<Path> caFile)
+    /// Unless `isPathStyle`, the host name of `server` begins with the bucket. `prefix` is empty, or ends with a slash.
+    public record S3(
+            URI server,
+            String bucket,
+            boolean isPathStyle,
+            String prefix,
+            String region,
+            S3Login login,
+            Optional<Path> caFile)
             implements Target {}
 
     public sealed interface S3Login {}

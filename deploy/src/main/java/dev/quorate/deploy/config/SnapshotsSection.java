@@ -7,11 +7,8 @@ import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
-import dev.quorate.deploy.yaml.YamlSection;
 import dev.quorate.snapshot.AgeKeys;
-import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,24 +17,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads a cluster's `snapshots`.
 final class SnapshotsSection {
     private static final List<String> KEYS = List.of("every", "keep", "change-log", "drill-with", "copy-to");
     private static final List<String> COPY_TO_KEYS = List.of("folder", "s3", "key-file", "recipients");
-    private static final List<String> S3_KEYS = List.of(
-            "url", "region", "access-key-id", "secret-key-file", "session-token-file", "credentials", "ca-file");
     private static final List<String> RETENTION_TIERS =
             List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
-    private static final Pattern AWS_HOST =
-            Pattern.compile("[/.]([a-z]{2}(?:-[a-z]+){1,2}-\\d)(?:\\.vpce)?\\.amazonaws\\.com");
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MAX_INTERVAL = Duration.ofDays(7);
     private static final int DEFAULT_KEEP = 28;
     private static final int MAX_KEEP = 500;
-    private static final String EXAMPLE_URL = "https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX";
-    private static final Pattern BUCKET_PATH = Pattern.compile("/([\\w-][\\w.-]*)((?:/[\\w-][\\w.-]*)*)/?");
 
     private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,6}(?:\\.\\d{1,3})?) *([KMGT])(iB?|B)");
 
@@ -122,7 +112,8 @@ final class SnapshotsSection {
     private static SnapshotSettings.OffSiteCopy readCopyTo(YamlField field) {
         var section = field.asSection(COPY_TO_KEYS);
         if (section.find("folder").isPresent() == section.find("s3").isPresent()) {
-            throw section.missingKeyError("write either folder: /mnt/backup or s3: {url: " + EXAMPLE_URL + ", ...}");
+            throw section.missingKeyError(
+                    "write either folder: /mnt/backup or s3: {url: " + S3Section.EXAMPLE_URL + ", ...}");
         }
         if (section.find("key-file").isEmpty() && section.find("recipients").isEmpty()) {
             throw section.missingKeyError(
@@ -132,7 +123,7 @@ final class SnapshotsSection {
                 section.find("folder")
                         .<SnapshotSettings.Target>map(
                                 folder -> new SnapshotSettings.Folder(folder.asPath("/mnt/backup")))
-                        .orElseGet(() -> readS3(section.require("s3", "{url: " + EXAMPLE_URL + "}"))),
+                        .orElseGet(() -> S3Section.read(section.require("s3", "{url: " + S3Section.EXAMPLE_URL + "}"))),
                 section.find("key-file").map(SnapshotsSection::readKeyFile),
                 section.read("recipients", SnapshotsSection::readRecipients, List.of()));
     }
@@ -158,84 +149,5 @@ final class SnapshotsSection {
         } catch (IllegalArgumentException _) {
             throw field.error("not age public keys; write what age-keygen -y prints");
         }
-    }
-
-    private static SnapshotSettings.S3 readS3(YamlField field) {
-        var section = field.asSection(S3_KEYS);
-        var at = section.require("url", EXAMPLE_URL);
-        var login = readLogin(section);
-        var environment = new AwsEnvironment(System.getenv());
-        var isShort = at.asText(EXAMPLE_URL).startsWith("s3://");
-        // A bucket with its own address and key may have nothing to do with the machine's AWS account.
-        var region = section.find("region")
-                .map(named -> readHeaderValue(named, "eu-central-1"))
-                .or(() -> AWS_HOST.matcher(at.asText(EXAMPLE_URL))
-                        .results()
-                        .findFirst()
-                        .map(host -> host.group(1)))
-                .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.AwsProvider))
-                .orElse("us-east-1");
-        var url = isShort ? expandS3Url(at, environment, region) : URI.create(at.asUrl("https", "http"));
-        var path = BUCKET_PATH.matcher(url.getRawPath());
-        if (!path.matches() || url.getRawQuery() != null) {
-            throw at.error(
-                    "not the address of a bucket; write " + EXAMPLE_URL + ", with letters, digits, dots and dashes");
-        }
-        // The signature covers the Host header, and Java leaves the usual port out of that.
-        var isUsualPort = url.getPort() == (url.getScheme().equals("https") ? 443 : 80) || url.getPort() < 0;
-        return new SnapshotSettings.S3(
-                URI.create(url.getScheme() + "://" + url.getHost() + (isUsualPort ? "" : ":" + url.getPort())),
-                path.group(1),
-                path.group(2).isEmpty() ? "" : path.group(2).substring(1) + "/",
-                region,
-                login,
-                section.find("ca-file").map(file -> SecretFile.readableFile(file, "company-ca.pem")));
-    }
-
-    private static URI expandS3Url(YamlField field, AwsEnvironment environment, String region) {
-        var path = field.asText(EXAMPLE_URL).substring("s3:/".length());
-        if (!BUCKET_PATH.matcher(path).matches()) {
-            throw field.error("not the address of a bucket; write s3://BUCKET/PREFIX");
-        }
-        try {
-            return environment.endpoint("s3", region).resolve(path);
-        } catch (IOException e) {
-            throw field.error(e.getMessage() + "; correct it, or write " + EXAMPLE_URL);
-        }
-    }
-
-    private static SnapshotSettings.S3Login readLogin(YamlSection section) {
-        var chosen = section.find("credentials");
-        if (Stream.of("access-key-id", "secret-key-file", "session-token-file")
-                .allMatch(key -> section.find(key).isEmpty())) {
-            return new SnapshotSettings.AwsProvider(chosen.map(SnapshotsSection::readCredentialSource)
-                    .orElse(AwsEnvironment.CredentialKind.ENVIRONMENT));
-        }
-        if (chosen.isPresent()) {
-            throw chosen.get()
-                    .error("an access key is configured too; write either credentials, or access-key-id and"
-                            + " secret-key-file");
-        }
-        return new SnapshotSettings.AccessKey(
-                readHeaderValue(section.require("access-key-id", "AKIA..."), "AKIA..."),
-                section.requireSecretFile("secret-key-file", "s3-secret"),
-                section.find("session-token-file").map(file -> SecretFile.of(file, "s3-token")));
-    }
-
-    private static AwsEnvironment.CredentialKind readCredentialSource(YamlField field) {
-        var wanted = "environment, web-identity, container or instance-role";
-        return Stream.of(AwsEnvironment.CredentialKind.values())
-                .filter(credentialKind -> credentialKind.configValue().equalsIgnoreCase(field.asText(wanted)))
-                .findFirst()
-                .orElseThrow(() -> field.error("not a source of credentials; write " + wanted));
-    }
-
-    /// It goes into a header.
-    private static String readHeaderValue(YamlField field, String example) {
-        var text = field.asText(example);
-        if (!text.matches("[!-~]{1,256}")) {
-            throw field.error("not one word; write " + example);
-        }
-        return text;
     }
 }

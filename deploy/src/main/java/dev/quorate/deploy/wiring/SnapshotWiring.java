@@ -103,6 +103,7 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         return new S3Bucket(
                 s3.server(),
                 s3.bucket(),
+                s3.isPathStyle(),
                 s3.prefix(),
                 s3.region(),
                 new S3Credentials(() -> credentialSource(s3)),

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.ChangeLogSettings;
@@ -28,6 +30,7 @@ import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.EncryptedChangeLogStorage;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
+import dev.quorate.snapshot.FileStorage;
 import dev.quorate.snapshot.FolderFileStorage;
 import dev.quorate.snapshot.LocalChangeReplayer;
 import dev.quorate.snapshot.LocalRestoreTester;
@@ -40,9 +43,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 /// The schedule with a change log, on real threads, files and etcd programs.
 final class LoggingBot implements AutoCloseable {
@@ -53,6 +58,8 @@ final class LoggingBot implements AutoCloseable {
     Clock clock = new SystemClock();
     AgeKeys keys;
     Path store;
+    Function<String, FileStorage> storage;
+    int keep = 100;
     Duration every = Duration.ofHours(6);
     ChangeLogSettings settings = ChangeLogSettings.DEFAULT;
     long roundBytes = ChangeReplayer.ROUND_BYTES;
@@ -71,6 +78,7 @@ final class LoggingBot implements AutoCloseable {
         this.endpoints = endpoints;
         store = home.resolve("store");
         offSite = Files.createDirectories(home.resolve("off-site"));
+        storage = folder -> new FolderFileStorage(offSite, folder);
         var secret = new X25519KeyPairGenerator().generateKeyPair().getPrivate().getEncoded();
         keys = AgeKeys.of(new String(secret, StandardCharsets.US_ASCII), List.of());
     }
@@ -81,17 +89,16 @@ final class LoggingBot implements AutoCloseable {
         var tester = new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock);
         var ports = new SnapshotPorts(
                 PROD,
-                Optional.of(new SnapshotSchedule(every, RetentionPolicy.keepLast(100), Optional.of(settings))),
+                Optional.of(new SnapshotSchedule(every, RetentionPolicy.keepLast(keep), Optional.of(settings))),
                 new SnapshotSource(etcd, endpoints),
                 new SnapshotDirectory(store),
                 tester,
-                Optional.of(new EncryptedStorage(new FolderFileStorage(offSite, "prod"), keys)),
+                Optional.of(new EncryptedStorage(storage.apply("prod"), keys)),
                 Optional.of(new SnapshotPorts.ChangeLogPorts(
                         log(),
                         new ChangeLogFolder(store.resolve(".fetched-changes")),
                         new LocalChangeReplayer(tester, roundBytes),
-                        Optional.of(new EncryptedChangeLogStorage(
-                                new EncryptedStorage(new FolderFileStorage(offSite, "prod/changes"), keys))))));
+                        Optional.of(copiedChanges()))));
         var context =
                 new SnapshotScheduler.Context(List::of, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text));
         var scheduler = new SnapshotScheduler(List.of(ports), context, () -> !threads.isShutdown(), clock, threads);
@@ -102,6 +109,14 @@ final class LoggingBot implements AutoCloseable {
                 clock.pause(Duration.ofMillis(100));
             }
         });
+    }
+
+    private EncryptedChangeLogStorage copiedChanges() {
+        return new EncryptedChangeLogStorage(new EncryptedStorage(storage.apply("prod/changes"), keys));
+    }
+
+    Set<String> listCopiedChanges() throws IOException {
+        return copiedChanges().list(Cancellation.NEVER).keySet();
     }
 
     ChangeLogFolder log() {
@@ -134,9 +149,10 @@ final class LoggingBot implements AutoCloseable {
         Await.until(
                 "the copies",
                 () -> snapshots().stream().anyMatch(one -> one.copy().isPresent())
-                        && log().list().keySet().stream()
-                                .allMatch(
-                                        file -> Files.exists(offSite.resolve("prod/changes/" + file.name() + ".age"))));
+                        && listCopiedChanges()
+                                .containsAll(log().list().keySet().stream()
+                                        .map(ChangeLogFile::name)
+                                        .toList()));
     }
 
     SnapshotProvider.Result obtain(Object word) {

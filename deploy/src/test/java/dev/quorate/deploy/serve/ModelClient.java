@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -16,9 +18,12 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +48,23 @@ final class ModelClient implements AutoCloseable {
     /// `ttl` is that of its lease, or 0.
     record Stored(int valueHash, long created, long modified, long version, long lease, long ttl) {}
 
-    ModelClient(Url endpoint) {
+    ModelClient(Url endpoint, ClientInterceptor... interceptors) {
         this.endpoint = endpoint;
-        channel = connect(endpoint);
+        channel = connect(endpoint, interceptors);
     }
 
-    private static ManagedChannel connect(Url endpoint) {
+    static ModelClient logIn(Url endpoint, String user, String password) {
+        var headers = new Metadata();
+        var client = new ModelClient(endpoint, MetadataUtils.newAttachHeadersInterceptor(headers));
+        var login = AuthenticateRequest.newBuilder().setName(user).setPassword(password);
+        var answer = AuthGrpc.newBlockingStub(client.channel).authenticate(login.build());
+        headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), answer.getToken());
+        return client;
+    }
+
+    private static ManagedChannel connect(Url endpoint, ClientInterceptor... interceptors) {
         return NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                .intercept(interceptors)
                 .usePlaintext()
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .build();
