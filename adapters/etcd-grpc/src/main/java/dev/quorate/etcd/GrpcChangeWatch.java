@@ -1,13 +1,15 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.AuthTokens;
+import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
 import dev.quorate.etcd.connection.NoAnswerCause;
@@ -20,24 +22,25 @@ import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +55,15 @@ final class GrpcChangeWatch implements ChangeWatch {
     private static final int WINDOW_BYTES = 4 << 20;
     private static final int MAX_WAITING_BYTES = 4 << 20;
 
-    /// A fragment is as large as etcd's largest request, which people raise to 10 MB or more.
-    private static final int MAX_MESSAGE_BYTES = 64 << 20;
+    /// A member answers no read while it loads a backlog, and the next one would have to load it again.
+    private static final Duration BACKLOG_TIMEOUT = Duration.ofSeconds(15);
 
-    /// jetcd's messages lack the field `fragment`, without which a huge deletion comes as one message.
-    private static final int WANTS_FRAGMENTS_FIELD = 8;
+    /// Enough for the deletion of a million keys of 35 bytes. A message takes up to twice its size of direct memory
+    /// while it arrives, and then its size of the heap. `deploy/quorate` limits both.
+    private static final int MAX_MESSAGE_MIB = 48;
 
-    private static final int IS_FRAGMENT_FIELD = 7;
+    /// What the objects of a change or a message take, besides its bytes.
+    private static final int OVERHEAD_BYTES = 200;
 
     private static final RangeRequest PROBE = RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8(AuthTokens.PROBE_KEY))
@@ -72,9 +77,7 @@ final class GrpcChangeWatch implements ChangeWatch {
     private final Receiver receiver = new Receiver();
     private Optional<Future<RangeResponse>> probe = Optional.empty();
     private Deadline nextProbe = GrpcDeadlines.after(PROBE_INTERVAL);
-
-    /// The last event of a fragment, until the next one shows whether it ends its revision.
-    private @Nullable Event heldBack;
+    private boolean awaitsBacklog;
 
     private GrpcChangeWatch(Url endpoint, ManagedChannel connection, Channel channel, ResponseHeader header) {
         this.endpoint = endpoint;
@@ -89,7 +92,6 @@ final class GrpcChangeWatch implements ChangeWatch {
             connection = dialer.channelBuilder(endpoint, NetworkDeadline.of(TIMEOUT))
                     .directExecutor()
                     .flowControlWindow(WINDOW_BYTES)
-                    .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                     .build();
             var deadline = GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT));
             var channel = authTokens.authenticate(connection, endpoint, deadline);
@@ -122,40 +124,49 @@ final class GrpcChangeWatch implements ChangeWatch {
     }
 
     @Override
-    public void start(long revision) {
-        var create = WatchCreateRequest.newBuilder()
-                .setKey(GrpcKeySpace.UNBOUNDED)
-                .setRangeEnd(GrpcKeySpace.UNBOUNDED)
-                .setStartRevision(revision)
-                .setUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(
-                                WANTS_FRAGMENTS_FIELD,
-                                UnknownFieldSet.Field.newBuilder().addVarint(1).build())
-                        .build());
-        WatchGrpc.newStub(channel)
-                .watch(receiver)
-                .onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+    public Shared compareWith(KeyChange change) throws IOException {
+        var key = KeyValue.parseFrom(change.stored()).toBuilder().setModRevision(change.revision());
+        var evidence = new KeyEvidence(
+                change.revision(),
+                List.of(GrpcKeySpace.toVersion(key.build())),
+                new TreeMap<>(),
+                KeyEvidence.NONE.oldest());
+        try {
+            return evidence.compareWith(new GrpcKeySpace(channel, GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT))));
+        } catch (StatusRuntimeException e) {
+            throw explainFailure(e, endpoint);
+        }
+    }
+
+    /// Some releases accept a watch from the very revision of a compaction, and leave out its deletions.
+    @Override
+    public void start(long revision) throws IOException {
+        awaitsBacklog = revision <= revision();
+        if (awaitsBacklog && isCompacted(revision - 1)) {
+            receiver.fail(new Compacted());
+        } else {
+            var _ = WatchMessage.watchAllKeys(channel, revision, MAX_MESSAGE_MIB << 20, receiver);
+        }
+    }
+
+    private boolean isCompacted(long revision) throws IOException {
+        try {
+            var _ = KVGrpc.newBlockingStub(channel)
+                    .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
+                    .range(PROBE.toBuilder().setRevision(revision).build());
+            return false;
+        } catch (StatusRuntimeException e) {
+            if (CallFailure.of(e).mentions("has been compacted")) {
+                return true;
+            }
+            throw explainFailure(e, endpoint);
+        }
     }
 
     @Override
     public List<KeyChange> poll() throws IOException {
-        var changes = new ArrayList<KeyChange>();
-        for (var response : receiver.take()) {
-            for (var event : response.getEventsList()) {
-                if (heldBack != null) {
-                    changes.add(toChange(
-                            heldBack,
-                            heldBack.getKv().getModRevision() != event.getKv().getModRevision()));
-                }
-                heldBack = event;
-            }
-            if (heldBack != null
-                    && response.getEventsCount() > 0
-                    && !response.getUnknownFields().hasField(IS_FRAGMENT_FIELD)) {
-                changes.add(toChange(heldBack, true));
-                heldBack = null;
-            }
-        }
+        var changes = receiver.take();
+        awaitsBacklog &= changes.isEmpty() || changes.getLast().revision() < revision();
         return changes;
     }
 
@@ -170,11 +181,11 @@ final class GrpcChangeWatch implements ChangeWatch {
     }
 
     @Override
-    public OptionalLong pollRevision() throws IOException {
+    public OptionalLong pollRevision() {
         if (probe.isEmpty() && nextProbe.isExpired()) {
             nextProbe = GrpcDeadlines.after(PROBE_INTERVAL);
             probe = Optional.of(KVGrpc.newFutureStub(channel)
-                    .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
+                    .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(awaitsBacklog ? BACKLOG_TIMEOUT : TIMEOUT)))
                     .range(PROBE));
         }
         var answer = probe.filter(Future::isDone);
@@ -186,7 +197,8 @@ final class GrpcChangeWatch implements ChangeWatch {
             return OptionalLong.of(
                     GrpcDeadlines.await(answer.get(), nextProbe).getHeader().getRevision());
         } catch (StatusRuntimeException e) {
-            throw explainFailure(e, endpoint);
+            receiver.fail(explainFailure(e, endpoint));
+            return OptionalLong.empty();
         }
     }
 
@@ -207,9 +219,9 @@ final class GrpcChangeWatch implements ChangeWatch {
     }
 
     /// Takes the responses on the connection's thread. While too many wait it asks for no more, so etcd holds them.
-    private final class Receiver implements ClientResponseObserver<WatchRequest, WatchResponse> {
+    private final class Receiver implements ClientResponseObserver<WatchRequest, WatchMessage> {
         private @Nullable ClientCallStreamObserver<WatchRequest> call;
-        private List<WatchResponse> waiting = new ArrayList<>();
+        private final Deque<WatchMessage> waiting = new ArrayDeque<>();
         private long waitingBytes;
         private @Nullable IOException failure;
 
@@ -220,36 +232,46 @@ final class GrpcChangeWatch implements ChangeWatch {
         }
 
         @Override
-        public void onNext(WatchResponse response) {
-            if (response.getCompactRevision() > 0) {
+        public synchronized void onNext(WatchMessage message) {
+            if (message.hasEvent()) {
+                waiting.add(message);
+                waitingBytes += message.size() + OVERHEAD_BYTES;
+            } else if (message.notice().getCompactRevision() > 0) {
                 fail(new Compacted());
-            } else if (response.getCanceled()) {
-                fail(new IOException(endpoint + " refuses a watch on all keys: " + response.getCancelReason()));
-            } else if (add(response)) {
+            } else if (message.notice().getCanceled()) {
+                fail(new Refused(endpoint + " refuses a watch on all keys: "
+                        + message.notice().getCancelReason()));
+            }
+            requestIfRoom();
+        }
+
+        private void requestIfRoom() {
+            if (waitingBytes < MAX_WAITING_BYTES && failure == null) {
                 Objects.requireNonNull(call).request(1);
             }
         }
 
-        /// Returns whether there is room for more.
-        private synchronized boolean add(WatchResponse response) {
-            waiting.add(response);
-            waitingBytes += response.getSerializedSize();
-            return waitingBytes < MAX_WAITING_BYTES;
-        }
-
-        /// What came before a failure is delivered first.
-        synchronized List<WatchResponse> take() throws IOException {
+        /// What came before a failure is delivered first, so that no other member has to send it again.
+        synchronized List<KeyChange> take() throws IOException {
             if (waiting.isEmpty() && failure != null) {
                 throw failure;
             }
-            var taken = waiting;
             var wasFull = waitingBytes >= MAX_WAITING_BYTES;
-            waiting = new ArrayList<>();
-            waitingBytes = 0;
-            if (wasFull) {
-                Objects.requireNonNull(call).request(1);
+            var changes = new ArrayList<KeyChange>();
+            var bytes = 0;
+            while (!waiting.isEmpty() && bytes < MAX_WAITING_BYTES) {
+                var message = waiting.getFirst();
+                var event = message.takeEvent();
+                changes.add(toChange(event, !message.hasEventOf(event.getKv().getModRevision())));
+                bytes += event.getSerializedSize() + OVERHEAD_BYTES;
+                if (!message.hasEvent()) {
+                    waitingBytes -= waiting.removeFirst().size() + OVERHEAD_BYTES;
+                }
             }
-            return taken;
+            if (wasFull) {
+                requestIfRoom();
+            }
+            return changes;
         }
 
         private synchronized void fail(IOException why) {
@@ -258,7 +280,14 @@ final class GrpcChangeWatch implements ChangeWatch {
 
         @Override
         public void onError(Throwable thrown) {
-            fail(explainFailure(thrown, endpoint));
+            var cause = CallFailure.of(thrown);
+            if (cause.code() == Status.Code.RESOURCE_EXHAUSTED && !cause.isFromEtcd()) {
+                fail(new TooLarge(endpoint + " has sent more than " + MAX_MESSAGE_MIB + " MiB of changes at once"));
+            } else if (GrpcKeySpace.isLasting(cause)) {
+                fail(new Refused(endpoint + " refuses a watch on all keys: " + thrown.getMessage()));
+            } else {
+                fail(explainFailure(thrown, endpoint));
+            }
         }
 
         @Override

@@ -3,16 +3,12 @@ package dev.quorate.etcd;
 import dev.quorate.core.history.KeyVersion;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDeadlines;
-import io.etcd.jetcd.api.WatchCreateRequest;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +26,16 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
     private record Answer(List<KeyVersion> changes, long compactedAt) {}
 
     List<KeyVersion> read(long from, long to) {
-        var isAtCompaction = false;
         try {
             var answer = watch(from, to, deadline);
             if (answer.compactedAt() > 0 && answer.compactedAt() <= to) {
-                isAtCompaction = answer.compactedAt() == to;
+                var isAtCompaction = answer.compactedAt() == to;
                 var rest = isAtCompaction ? deadline.minimum(GrpcDeadlines.after(COMPACTED_WAIT)) : deadline;
                 answer = watch(answer.compactedAt(), to, rest);
             }
             return answer.changes();
         } catch (StatusRuntimeException e) {
-            var failure = CallFailure.of(e);
-            if (GrpcKeySpace.isLasting(failure)
-                    || (isAtCompaction && failure.code() == Status.Code.DEADLINE_EXCEEDED)) {
+            if (GrpcKeySpace.isLasting(CallFailure.of(e))) {
                 return List.of();
             }
             throw e;
@@ -51,25 +44,25 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
 
     private Answer watch(long from, long to, Deadline end) {
         var collector = new Collector(to);
-        var requests = (ClientCallStreamObserver<WatchRequest>) WatchGrpc.newStub(channel)
-                .withMaxInboundMessageSize(GrpcKeySpace.MAX_MESSAGE_BYTES)
-                .watch(collector);
+        var call = WatchMessage.watchAllKeys(channel, from, GrpcKeySpace.MAX_MESSAGE_BYTES, collector);
         try {
-            var create = WatchCreateRequest.newBuilder()
-                    .setKey(GrpcKeySpace.UNBOUNDED)
-                    .setRangeEnd(GrpcKeySpace.UNBOUNDED)
-                    .setStartRevision(from);
-            requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
             return GrpcDeadlines.await(collector.answer, end);
+        } catch (StatusRuntimeException e) {
+            // The member has nothing to send, or so much that neither it nor another should be asked again.
+            if (collector.hasBegun && e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                return new Answer(List.of(), 0);
+            }
+            throw e;
         } finally {
-            requests.cancel("the changes were read", null);
+            call.cancel("the changes were read", null);
         }
     }
 
-    private static final class Collector implements StreamObserver<WatchResponse> {
+    private static final class Collector implements StreamObserver<WatchMessage> {
         private final long last;
         private final List<KeyVersion> changes = new ArrayList<>();
         private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+        private volatile boolean hasBegun;
 
         Collector(long last) {
             this.last = last;
@@ -77,12 +70,23 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
 
         /// etcd cancels a watch that the bot may not make.
         @Override
-        public void onNext(WatchResponse response) {
-            if (response.getCanceled() || response.getCompactRevision() > 0) {
-                answer.complete(new Answer(List.of(), response.getCompactRevision()));
+        public void onNext(WatchMessage message) {
+            hasBegun = true;
+            var notice = message.notice();
+            if (notice.getCanceled() || notice.getCompactRevision() > 0) {
+                answer.complete(new Answer(List.of(), notice.getCompactRevision()));
                 return;
             }
-            for (var event : response.getEventsList()) {
+            try {
+                collect(message);
+            } catch (IOException e) {
+                onError(e);
+            }
+        }
+
+        private void collect(WatchMessage message) throws IOException {
+            while (message.hasEvent()) {
+                var event = message.takeEvent();
                 if (event.getKv().getModRevision() > last || changes.size() == MAX_CHANGES) {
                     finish();
                     return;

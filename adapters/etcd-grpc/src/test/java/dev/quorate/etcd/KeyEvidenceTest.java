@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.ClusterId;
@@ -12,7 +13,10 @@ import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
+import dev.quorate.core.history.KeyVersion;
 import dev.quorate.core.history.MarkText;
+import dev.quorate.core.port.ChangeWatch;
+import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.Sample;
 import dev.quorate.core.testing.WallClock;
@@ -23,6 +27,7 @@ import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.CompactOption;
 import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.PutOption;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +59,7 @@ final class KeyEvidenceTest {
         private final Client client =
                 Client.builder().endpoints(URI.create(endpoint.toString())).build();
         private long revision = 1;
+        private long lastAsked;
 
         Etcd() {
             Await.until(
@@ -118,9 +124,23 @@ final class KeyEvidenceTest {
         }
 
         KeyEvidence renew(KeyEvidence earlier) {
-            return bot.readKeys(endpoint, Await.DEADLINE, keys -> earlier.renewedAt(revision, keys))
+            var before = lastAsked;
+            lastAsked = revision;
+            return bot.readKeys(endpoint, Await.DEADLINE, keys -> earlier.renewedAt(revision, before, keys))
                     .orElseThrow()
                     .orElseThrow();
+        }
+
+        List<KeyChange> watchFrom(long first) throws IOException {
+            var changes = new ArrayList<KeyChange>();
+            try (var watch = bot.openChangeWatch(endpoint)) {
+                watch.start(first);
+                Await.until("the last revision", () -> {
+                    changes.addAll(watch.poll());
+                    return changes.stream().anyMatch(one -> one.revision() == revision && one.endsRevision());
+                });
+            }
+            return changes;
         }
 
         Shared compare(KeyEvidence evidence) {
@@ -184,7 +204,7 @@ final class KeyEvidenceTest {
         Users.require(seen.endpoint);
         try (var root = seen.as(Optional.of(Users.ROOT))) {
             var evidence = root.readKeys(
-                            seen.endpoint, Await.DEADLINE, keys -> KeyEvidence.NONE.renewedAt(seen.revision, keys))
+                            seen.endpoint, Await.DEADLINE, keys -> KeyEvidence.NONE.renewedAt(seen.revision, 0, keys))
                     .orElseThrow()
                     .orElseThrow();
             var sighting = new Sighting(new ClusterId(-2), seen.revision, 50, Instant.EPOCH);
@@ -195,6 +215,42 @@ final class KeyEvidenceTest {
             assertThat(root.readKeys(seen.endpoint, Await.DEADLINE, evidence::compareWith))
                     .contains(Shared.YES);
         }
+    }
+
+    @Test
+    void a_large_revision_is_read_once_and_small_ones_stay_in_the_evidence() {
+        seen.play("d+100 -d");
+        var evidence = seen.renew(KeyEvidence.NONE);
+        seen.play("a");
+        evidence = seen.renew(evidence);
+        seen.play("b");
+
+        assertThat(seen.renew(evidence).keys()).extracting(KeyVersion::modified).containsExactly(5L, 4L);
+    }
+
+    @Test
+    void a_watch_confirms_its_changes_and_tells_why_it_cannot_continue() throws IOException {
+        seen.play("a+3 -a b");
+        var changes = seen.watchFrom(2);
+        assertThat(changes)
+                .extracting(KeyChange::endsRevision)
+                .containsExactly(false, false, true, false, false, true, true);
+        try (var watch = seen.bot.openChangeWatch(seen.endpoint)) {
+            for (var change : changes) {
+                assertThat(watch.compareWith(change)).isEqualTo(Shared.YES);
+            }
+            assertThat(watch.compareWith(
+                            new KeyChange(3, false, true, changes.getLast().stored())))
+                    .isEqualTo(Shared.NO);
+        }
+
+        seen.play("! c");
+        assertThat(seen.watchFrom(5)).hasSize(1);
+        assertThatThrownBy(() -> seen.watchFrom(4)).hasRootCauseInstanceOf(ChangeWatch.Compacted.class);
+
+        IntStream.range(0, 48).forEach(_ -> seen.put("large", "v".repeat(1 << 20)));
+        assertThatThrownBy(() -> seen.watchFrom(6)).hasRootCauseInstanceOf(ChangeWatch.TooLarge.class);
+        assertThat(seen.watchFrom(44)).hasSize(10);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorate.core.changelog;
 
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -18,6 +19,10 @@ final class ChangeLogWriter implements Closeable {
 
     private static final Duration SYNC_INTERVAL = Duration.ofMillis(400);
     private static final int BUFFER_BYTES = 64 << 10;
+
+    /// One revision may make a file this many times as large as usual, which is less than half of the log's room.
+    /// The last file is never deleted, so no snapshot could make up for a larger one.
+    private static final int MAX_OVERSIZE = 7;
 
     private final ChangeLogFolder folder;
     private final long fileBytes;
@@ -64,6 +69,10 @@ final class ChangeLogWriter implements Closeable {
         return last;
     }
 
+    boolean isAmidRevision() {
+        return isAmidRevision;
+    }
+
     /// The first revision that no sealed file has.
     long firstUnsealed() {
         return open.map(file -> file.marker.first()).orElse(last + 1);
@@ -75,7 +84,11 @@ final class ChangeLogWriter implements Closeable {
             open = Optional.of(new OpenFile());
         }
         var out = open.get().out;
-        out.write(ChangeRecordCodec.encode(record));
+        var bytes = ChangeRecordCodec.encode(record);
+        if (out.size() + (long) bytes.length > MAX_OVERSIZE * fileBytes) {
+            throw new ChangeWatch.TooLarge("revision " + (last + 1) + " is too large for the log's `max-size`");
+        }
+        out.write(bytes);
         if (record instanceof ChangeRecord.Received(var change, _, _)) {
             isAmidRevision = !change.endsRevision();
             last = isAmidRevision ? last : change.revision();

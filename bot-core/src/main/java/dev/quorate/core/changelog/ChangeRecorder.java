@@ -2,6 +2,7 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.port.Cancellation;
@@ -25,9 +26,8 @@ import org.slf4j.LoggerFactory;
 /// Follows one cluster's changes, and writes them to the log. One thread calls `runPass` again and again.
 ///
 /// Every revision changes a key, so a watch on all keys has missed nothing as long as the revisions count up by one.
-/// After a pause the watch begins with the last logged revision, and not with the next. If that comes again as it was
-/// logged, the member has the same history, and no compaction has touched what follows. If no member continues the
-/// log, a new timeline begins.
+/// After a pause, a member that has the last logged change has the same history. If no member continues the log, or
+/// catching up would slow etcd down, a new timeline begins.
 public final class ChangeRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -36,8 +36,8 @@ public final class ChangeRecorder {
     /// Each try may cost etcd a login.
     private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(5);
 
-    /// A member that has later revisions, and sends none for this long, is given up.
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+    /// A member that has later revisions, and sends none for this long, is given up. A large one takes time.
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     /// With more lag than this, the time of a change says little about when it was made.
     private static final Duration MAX_TIMELY_LAG = Duration.ofSeconds(3);
@@ -45,6 +45,7 @@ public final class ChangeRecorder {
     private final Surroundings surroundings;
     private final ChangeLogFolder folder;
     private final Clock clock;
+    private final BacklogPolicy backlog = new BacklogPolicy();
 
     /// The members that were seen not to continue the log.
     private final Map<Url, LogTimeline.StartReason> verdicts = new HashMap<>();
@@ -85,8 +86,8 @@ public final class ChangeRecorder {
 
     private record Completeness(long revision, Instant at, Duration elapsed) {}
 
-    /// The end of the sealed files. `witness` is a change of its last revision: a write if there is one, because a
-    /// compaction may remove a deletion.
+    /// The end of the sealed files. `witness` is a change of its last revision: a write if there is one, because
+    /// that says more than a deletion.
     private record Tail(ChangeLogFile file, Optional<KeyChange> witness) {}
 
     public ChangeRecorder(Surroundings surroundings, ChangeLogFolder folder, Clock clock) {
@@ -105,10 +106,7 @@ public final class ChangeRecorder {
     public Duration runPass() {
         try {
             if (session.isEmpty()) {
-                var opened = connect();
-                synchronized (this) {
-                    session = Optional.of(opened);
-                }
+                connect();
             }
             synchronized (this) {
                 session.orElseThrow().receive();
@@ -117,6 +115,7 @@ public final class ChangeRecorder {
             return POLL_INTERVAL;
         } catch (IOException e) {
             LOG.debug("the change log in {} pauses", folder.path(), e);
+            session.ifPresent(failed -> failed.noteFailure(e));
             stop();
             publishProgress(Optional.of(e));
             return Collections.min(List.of(RETRY_STEP.multipliedBy(failures++), MAX_RETRY_DELAY));
@@ -178,29 +177,38 @@ public final class ChangeRecorder {
     }
 
     /// One member that has lost its data proves nothing, so all are tried before a new timeline begins.
-    private Session connect() throws IOException {
+    private void connect() throws IOException {
         tail = tail.isPresent() ? tail : readTail();
         surroundings.spaceGuard().throwIfCanceled();
         var endpoints = surroundings.endpoints();
         var failure = new IOException("I know no endpoint");
+        var withGap = new ArrayList<Url>();
         var others = new ArrayList<Url>();
         for (var tried = 0; tried < endpoints.size(); tried++) {
             var endpoint = endpoints.get(Math.floorMod(nextEndpoint++, endpoints.size()));
             try {
-                var watch = surroundings.etcd().open(endpoint);
-                if (tail.isPresent() && findReasonToStart(endpoint, watch).isEmpty()) {
-                    return new Session(endpoint, watch, tail.get());
+                var reason = resume(endpoint);
+                if (reason.isEmpty()) {
+                    return;
                 }
-                watch.close();
-                others.add(endpoint);
+                if (reason.get() == LogTimeline.StartReason.GAP) {
+                    withGap.add(endpoint);
+                } else {
+                    others.add(endpoint);
+                }
             } catch (IOException e) {
                 failure = e;
             }
         }
-        for (var endpoint : others) {
+        if (!withGap.isEmpty() && backlog.delaysGap(clock.elapsed())) {
+            throw new IOException(
+                    "I could not keep up with the changes more than once, and pause for up to an hour to spare etcd");
+        }
+        for (var endpoint : withGap.isEmpty() ? others : withGap) {
             try {
                 nextEndpoint = endpoints.indexOf(endpoint) + 1;
-                return startTimeline(endpoint);
+                startTimeline(endpoint);
+                return;
             } catch (IOException e) {
                 failure = e;
             }
@@ -208,17 +216,48 @@ public final class ChangeRecorder {
         throw failure;
     }
 
-    private Optional<LogTimeline.StartReason> findReasonToStart(Url endpoint, ChangeWatch watch) {
+    /// Continues the log on this member, or returns why that takes a new timeline.
+    private Optional<LogTimeline.StartReason> resume(Url endpoint) throws IOException {
+        var watch = surroundings.etcd().open(endpoint);
+        try {
+            var reason = findReasonToStart(endpoint, watch);
+            if (reason.isEmpty()) {
+                follow(endpoint, watch);
+            }
+            return reason;
+        } finally {
+            if (session.isEmpty()) {
+                watch.close();
+            }
+        }
+    }
+
+    private void follow(Url endpoint, ChangeWatch watch) throws IOException {
+        var end = tail.orElseThrow().file();
+        watch.start(end.last() + 1);
+        synchronized (this) {
+            session = Optional.of(new Session(endpoint, watch, end));
+        }
+    }
+
+    private Optional<LogTimeline.StartReason> findReasonToStart(Url endpoint, ChangeWatch watch) throws IOException {
         if (tail.isEmpty()) {
             return Optional.of(LogTimeline.StartReason.FIRST);
         }
         var end = tail.get().file();
-        return !watch.cluster().equals(end.timeline().cluster()) || watch.revision() < end.last()
-                ? Optional.of(LogTimeline.StartReason.BREAK)
+        var witness = tail.get().witness();
+        if (!watch.cluster().equals(end.timeline().cluster())
+                || watch.revision() < end.last()
+                || (witness.isPresent() && watch.compareWith(witness.get()) == Shared.NO)) {
+            return Optional.of(LogTimeline.StartReason.BREAK);
+        }
+        backlog.noteBacklog(watch.revision() - end.last());
+        return backlog.isGivenUp()
+                ? Optional.of(LogTimeline.StartReason.GAP)
                 : Optional.ofNullable(verdicts.get(endpoint));
     }
 
-    private Session startTimeline(Url endpoint) throws IOException {
+    private void startTimeline(Url endpoint) throws IOException {
         var watch = surroundings.etcd().open(endpoint);
         try {
             if (!surroundings.isExpected().test(watch.cluster())) {
@@ -240,7 +279,9 @@ public final class ChangeRecorder {
             verdicts.clear();
             leases = new LeaseResolver();
             deletions = new MassDeletionFinder();
-            return new Session(endpoint, watch, new Tail(start, Optional.empty()));
+            backlog.noteNewTimeline(clock.elapsed());
+            tail = Optional.of(new Tail(start, Optional.empty()));
+            follow(endpoint, watch);
         } catch (IOException | RuntimeException e) {
             watch.close();
             throw e;
@@ -260,12 +301,14 @@ public final class ChangeRecorder {
                 .findFirst();
         Optional<KeyChange> witness = Optional.empty();
         if (withLast.isPresent() && folder.verify(withLast.get())) {
-            try (var reader =
-                    new ChangeLogReader(List.of(folder.pathOf(withLast.get())), end.last(), Cancellation.NEVER)) {
+            try (var reader = new ChangeLogReader(List.of(folder.pathOf(withLast.get())), 0, Cancellation.NEVER)) {
                 for (var next = reader.nextChange(); next.isPresent(); next = reader.nextChange()) {
-                    witness = witness.filter(known -> !known.isDeletion()).isPresent()
-                            ? witness
-                            : Optional.of(next.get().change());
+                    var change = next.get().change();
+                    backlog.sample(change);
+                    if (change.revision() == end.last()
+                            && witness.map(KeyChange::isDeletion).orElse(true)) {
+                        witness = Optional.of(change);
+                    }
                 }
             }
         }
@@ -278,25 +321,22 @@ public final class ChangeRecorder {
         private final ChangeWatch watch;
         private final ChangeLogWriter writer;
         private final ChangeLogFile start;
-
-        /// Empty once the member has sent it again.
-        private Optional<KeyChange> witness;
-
+        private final Duration startedAt = clock.elapsed();
         private Optional<Completeness> awaited;
         private Optional<IOException> writeFailure = Optional.empty();
         private Instant lastChangeAt;
+        private Instant revisionAt = clock.now();
+        private boolean isRevisionLate;
         private Duration heardAt = clock.elapsed();
 
-        Session(Url endpoint, ChangeWatch watch, Tail from) {
+        Session(Url endpoint, ChangeWatch watch, ChangeLogFile start) {
             this.endpoint = endpoint;
             this.watch = watch;
-            start = from.file();
-            witness = from.witness();
+            this.start = start;
             lastChangeAt = start.to();
             writer = new ChangeLogWriter(
                     folder, start.timeline(), start.last(), surroundings.fileBytes(), surroundings.spaceGuard(), clock);
             awaited = Optional.of(new Completeness(watch.revision(), clock.now(), clock.elapsed()));
-            watch.start(start.last());
         }
 
         void receive() throws IOException {
@@ -310,11 +350,12 @@ public final class ChangeRecorder {
                     .isEmpty();
             for (var change : poll()) {
                 heardAt = clock.elapsed();
-                if (change.revision() == start.last()) {
-                    compareWithWitness(change);
-                } else {
-                    append(new ChangeRecord.Received(change, now, isLate));
+                // A large revision takes several passes, and was made at one moment.
+                if (!writer.isAmidRevision()) {
+                    revisionAt = now;
+                    isRevisionLate = isLate;
                 }
+                append(new ChangeRecord.Received(change, revisionAt, isRevisionLate));
             }
             for (var answer : leases.poll(watch, clock.elapsed())) {
                 writer.append(answer);
@@ -325,13 +366,15 @@ public final class ChangeRecorder {
             if (revision.isPresent() && revision.getAsLong() < start.last()) {
                 throw new IOException("the revision of " + endpoint + " went back");
             }
+            revision.ifPresent(reached -> backlog.noteBacklog(reached - writer.last()));
+            if (backlog.isGivenUp()) {
+                throw new IOException("I am so far behind that catching up would slow etcd down");
+            }
             if (awaited.isEmpty() && revision.isPresent()) {
                 awaited = Optional.of(new Completeness(revision.getAsLong(), clock.now(), clock.elapsed()));
                 heardAt = clock.elapsed();
                 failures = 0;
-                if (witness.isEmpty()) {
-                    verdicts.clear();
-                }
+                verdicts.clear();
             }
             if (awaited.isPresent() && clock.elapsed().minus(heardAt).compareTo(MAX_SILENCE) > 0) {
                 throw new IOException(endpoint + " has later changes, and does not send them");
@@ -346,17 +389,24 @@ public final class ChangeRecorder {
             }
         }
 
-        private void compareWithWitness(KeyChange change) throws IOException {
-            witness = witness.filter(known -> !known.stored().equals(change.stored()));
-            if (change.endsRevision() && witness.isPresent()) {
-                throw otherHistory();
+        void noteFailure(IOException failure) {
+            var wasTurnedDown = failure instanceof ChangeWatch.Refused || verdicts.containsKey(endpoint);
+            if (failure instanceof ChangeWatch.TooLarge) {
+                LOG.warn("the change log in {} gets a gap: {}", folder.path(), failure.getMessage());
+                backlog.giveUp();
+            } else if (writer.last() > start.last()) {
+                backlog.noteProgress();
+            } else if (watch.revision() > start.last() && !wasTurnedDown) {
+                backlog.noteFailedRequest(clock.elapsed().minus(startedAt));
             }
         }
 
         private void append(ChangeRecord.Received received) throws IOException {
             var change = received.change();
-            if (witness.filter(known -> !known.isDeletion()).isPresent() || change.revision() <= writer.last()) {
-                throw otherHistory();
+            if (change.revision() <= writer.last()) {
+                throw giveVerdict(
+                        LogTimeline.StartReason.BREAK,
+                        new IOException(endpoint + " has sent revision " + change.revision() + " again"));
             }
             if (change.revision() != writer.last() + 1) {
                 throw giveVerdict(
@@ -365,17 +415,11 @@ public final class ChangeRecorder {
             }
             verdicts.clear();
             writer.append(received);
-            lastChangeAt = received.at();
+            backlog.sample(change);
+            lastChangeAt = change.endsRevision() ? received.at() : lastChangeAt;
             var fields = KeyValueFields.of(change.stored());
             leases.note(fields.lease());
             deletions.add(change, fields, received.at());
-        }
-
-        private IOException otherHistory() {
-            return giveVerdict(
-                    LogTimeline.StartReason.BREAK,
-                    new IOException(
-                            endpoint + " has other changes at revision " + start.last() + " than I have logged"));
         }
 
         private IOException giveVerdict(LogTimeline.StartReason reason, IOException why) {

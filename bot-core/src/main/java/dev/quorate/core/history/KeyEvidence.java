@@ -42,12 +42,16 @@ public record KeyEvidence(
     }
 
     /// Returns the evidence of a later revision of the same history. Empty if the member has not reached it.
-    public Optional<KeyEvidence> renewedAt(long later, KeySpace member) {
+    /// `lastAsked` is the revision of the renewal before, or 0.
+    public Optional<KeyEvidence> renewedAt(long later, long lastAsked, KeySpace member) {
         if (member.read(List.of("00"), later) instanceof KeySpace.Lookup.Future) {
             return Optional.empty();
         }
         var first = oldest.renewedAt(later, member);
-        var changes = later > 1 ? member.readChanges(Math.max(2, later - REVISIONS + 1), later) : List.<KeyVersion>of();
+        // A revision that was too large to read or to keep is not read again, because etcd loads all of it each time.
+        var firstUseful = recent.isEmpty() || revision < lastAsked ? lastAsked + 1 : recent.firstKey();
+        var from = Math.max(Math.max(2, firstUseful), later - REVISIONS + 1);
+        var changes = from <= later ? member.readChanges(from, later) : List.<KeyVersion>of();
         var named = new HashSet<String>();
         var last = changes.reversed().stream()
                 .filter(change -> change.key().length() <= MAX_KEY_LENGTH && named.add(change.key()))

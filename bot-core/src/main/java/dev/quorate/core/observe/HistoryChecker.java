@@ -207,9 +207,10 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     }
 
     private static Optional<KeyEvidence> renew(HistoryMark mark, Sighting now, KeySpace keys) {
-        return mark.term() > 0 && now.revision() <= mark.sighting().revision()
+        var lastAsked = mark.term() > 0 ? mark.sighting().revision() : 0;
+        return mark.term() > 0 && now.revision() <= lastAsked
                 ? Optional.of(mark.evidence())
-                : mark.evidence().renewedAt(now.revision(), keys);
+                : mark.evidence().renewedAt(now.revision(), lastAsked, keys);
     }
 
     /// Members of one history report the same last write. All else may differ by a compaction in between.

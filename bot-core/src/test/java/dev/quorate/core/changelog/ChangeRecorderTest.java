@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeWatch;
@@ -34,6 +35,9 @@ final class ChangeRecorderTest {
     private final List<KeyChange> history = new ArrayList<>();
     private final List<FakeMember> members = List.of(new FakeMember(), new FakeMember());
     private boolean isDiskFull;
+    private final List<Long> requests = new ArrayList<>();
+    private long oversizedRevision;
+    private long fileBytes = 1000;
     private int leaseQuestions;
     private ChangeRecorder recorder;
 
@@ -42,6 +46,7 @@ final class ChangeRecorderTest {
         private ClusterId cluster = CLUSTER;
         private boolean isMute;
         private boolean isDown;
+        private boolean refuses;
 
         long revision() {
             return changes.isEmpty() ? 1 : changes.getLast().revision();
@@ -76,7 +81,13 @@ final class ChangeRecorderTest {
         }
 
         @Override
+        public Shared compareWith(KeyChange change) {
+            return member.changes.contains(change) ? Shared.YES : Shared.NO;
+        }
+
+        @Override
         public void start(long from) {
+            requests.add(from);
             sent = (int)
                     member.changes.stream().filter(one -> one.revision() < from).count();
         }
@@ -85,6 +96,12 @@ final class ChangeRecorderTest {
         public List<KeyChange> poll() throws IOException {
             requireUp();
             var next = List.copyOf(member.changes.subList(sent, member.isMute ? sent : member.changes.size()));
+            if (member.refuses) {
+                throw new Refused("permission denied");
+            }
+            if (next.stream().anyMatch(one -> one.revision() == oversizedRevision)) {
+                throw new TooLarge("too large");
+            }
             sent += next.size();
             return next;
         }
@@ -122,7 +139,7 @@ final class ChangeRecorderTest {
                         endpoints,
                         url -> new FakeWatch(members.get(url.port() - 1)),
                         CLUSTER::equals,
-                        1000,
+                        fileBytes,
                         spaceGuard),
                 new ChangeLogFolder(home),
                 clock);
@@ -160,13 +177,141 @@ final class ChangeRecorderTest {
                 .allMatch(file -> file.timeline().reason() == LogTimeline.StartReason.FIRST);
     }
 
+    private List<LogTimeline.StartReason> listTimelines() throws IOException {
+        return new ChangeLogFolder(home)
+                .list().keySet().stream()
+                        .map(ChangeLogFile::timeline)
+                        .distinct()
+                        .map(LogTimeline::reason)
+                        .toList();
+    }
+
+    private void assertOneGapAndRequests(Long... from) throws IOException {
+        assertThat(listTimelines()).containsExactly(LogTimeline.StartReason.FIRST, LogTimeline.StartReason.GAP);
+        assertThat(requests).containsExactly(from);
+    }
+
+    private void restart() {
+        recorder.stop();
+        recorder = createRecorder();
+    }
+
+    @Test
+    void a_message_beyond_the_limit_is_asked_of_no_other_member_and_not_after_a_restart() throws IOException {
+        oversizedRevision = 2;
+        write(1);
+        pass(3);
+        restart();
+        write(1);
+        pass(2);
+
+        assertOneGapAndRequests(2L, 3L, 3L);
+        assertThat(readLog()).hasSize(1);
+    }
+
+    @Test
+    void a_revision_that_would_fill_the_log_becomes_a_gap() throws IOException {
+        history.addAll(Changes.deletion(2, 500));
+        pass(3);
+
+        assertOneGapAndRequests(2L, 3L);
+    }
+
+    @Test
+    void a_backlog_is_fetched_up_to_the_limit_and_never_asked_for_beyond_it() throws IOException {
+        fileBytes = 1 << 20;
+        restart();
+        write(20_000);
+        pass(2);
+        assertOneTimelineWithEverything();
+
+        restart();
+        write(20_001);
+        pass(2);
+
+        assertOneGapAndRequests(2L, 2L, 40_003L);
+    }
+
+    @Test
+    void the_backlog_of_a_cluster_with_large_writes_is_given_up_sooner() throws IOException {
+        fileBytes = 4 << 20;
+        restart();
+        LongStream.range(2, 102).forEach(at -> history.add(Changes.put(at, "k".repeat(20_000), at, 0)));
+        pass(1);
+        restart();
+        write(4000);
+        pass(1);
+
+        assertOneGapAndRequests(2L, 2L, 4102L);
+    }
+
+    @Test
+    void a_watch_that_falls_far_behind_is_ended() throws IOException {
+        members.getFirst().isMute = true;
+        write(20_001);
+        pass(2);
+
+        assertOneGapAndRequests(2L, 20_003L);
+    }
+
+    @Test
+    void a_backlog_that_one_member_could_not_send_is_not_asked_of_the_next() throws IOException {
+        restart();
+        members.getFirst().isMute = true;
+        write(1);
+        pass(65);
+
+        assertOneGapAndRequests(2L, 2L, 3L);
+    }
+
+    @Test
+    void a_refused_watch_gives_up_nothing() throws IOException {
+        members.forEach(member -> member.refuses = true);
+        write(3);
+        pass(10);
+        members.forEach(member -> member.refuses = false);
+        pass(2);
+
+        assertOneTimelineWithEverything();
+    }
+
+    @Test
+    void a_skipped_backlog_does_not_hide_another_history() throws IOException {
+        write(1);
+        pass(1);
+        restart();
+        history.set(0, Changes.put(2, "/other", 1, 0));
+        write(20_001);
+        pass(1);
+
+        assertThat(listTimelines()).containsExactly(LogTimeline.StartReason.FIRST, LogTimeline.StartReason.BREAK);
+    }
+
+    @Test
+    void lasting_overload_makes_ever_fewer_gaps_and_the_log_goes_on_afterwards() throws IOException {
+        for (var second = 0; second < 1800; second++) {
+            write(1);
+            oversizedRevision = history.getLast().revision();
+            pass(1);
+        }
+        assertThat(listTimelines())
+                .as("the first, and gaps after 0, 1, 3, 7 and 15 minutes")
+                .hasSize(6);
+
+        pass(120);
+        write(1);
+        pass(1);
+
+        assertThat(readLog()).hasSize(1);
+    }
+
     @Test
     void a_member_that_answers_and_sends_nothing_is_left_and_what_it_held_back_is_marked_as_late() throws IOException {
         write(2);
         pass(2);
         members.getFirst().isMute = true;
         write(3);
-        pass(15);
+        pass(65);
 
         assertOneTimelineWithEverything();
         assertThat(readLog()).extracting(ChangeRecord.Received::isLate).containsExactly(false, false, true, true, true);
