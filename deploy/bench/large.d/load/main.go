@@ -1,5 +1,6 @@
 // Load for the trials with large databases.
 //
+//	load create HOST:PORT KEYS BATCH BYTES   writes keys with values of that size, BATCH of them in each revision
 //	load fill SNAPSHOT MEGABYTES   adds keys to a snapshot until it has that size
 //	load fill-small SNAPSHOT MB    the same with small keys, each written twice
 //	load flood SECONDS FOLDER HOST:PORT...   writes as fast as it can, and measures the lag of the change log in that folder
@@ -16,18 +17,24 @@ import (
 	"time"
 )
 
+func number(word string) int64 {
+	value, err := strconv.ParseInt(word, 10, 64)
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
 func main() {
 	switch {
+	case len(os.Args) == 6 && os.Args[1] == "create":
+		create(os.Args[2], number(os.Args[3]), number(os.Args[4]), number(os.Args[5]))
 	case len(os.Args) == 4 && (os.Args[1] == "fill" || os.Args[1] == "fill-small"):
 		valueBytes, versions := largeValue, int64(1)
 		if os.Args[1] == "fill-small" {
 			valueBytes, versions = smallValue, 2
 		}
-		megabytes, err := strconv.ParseInt(os.Args[3], 10, 64)
-		if err == nil {
-			err = fill(os.Args[2], megabytes*1_000_000, valueBytes, versions)
-		}
-		if err != nil {
+		if err := fill(os.Args[2], number(os.Args[3])*1_000_000, valueBytes, versions); err != nil {
 			log.Fatal(err)
 		}
 	case len(os.Args) == 3 && os.Args[1] == "write":
@@ -46,6 +53,6 @@ func main() {
 		}
 		flood(duration, os.Args[3], os.Args[4:])
 	default:
-		log.Fatal("usage: load fill[-small] SNAPSHOT MEGABYTES, load flood SECONDS FOLDER HOST:PORT..., load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
+		log.Fatal("usage: load create HOST:PORT KEYS BATCH BYTES, load fill[-small] SNAPSHOT MEGABYTES, load flood SECONDS FOLDER HOST:PORT..., load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
 	}
 }
