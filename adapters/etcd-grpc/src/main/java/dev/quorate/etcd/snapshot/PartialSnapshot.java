@@ -1,5 +1,6 @@
 package dev.quorate.etcd.snapshot;
 
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import java.io.IOException;
@@ -133,7 +134,10 @@ public final class PartialSnapshot extends OutputStream {
         }
         var earlier = new SnapshotDirectory(target.resolveSibling(".")).listWithMetadata();
         var sequence = Provenance.Sequence.next(earlier, origin.at(), sum.get());
-        var snapshot = new Snapshot(origin.at(), target.toString(), file.size(), sum.get(), origin.revision())
+        // Clients may have written before the stream began, and a replay cannot start earlier than the file ends.
+        var stored = SnapshotAlarmCache.readDatabaseEnd(partFile).map(DatabaseEnd::revision);
+        var revision = Math.max(origin.revision(), stored.orElse(0L));
+        var snapshot = new Snapshot(origin.at(), target.toString(), file.size(), sum.get(), revision)
                 .with(Provenance.OF_A_PLAN.from(origin.cluster()).withSequence(sequence));
         commit(snapshot, Optional.of(origin.endpoint().toString()));
         return Optional.of(snapshot);

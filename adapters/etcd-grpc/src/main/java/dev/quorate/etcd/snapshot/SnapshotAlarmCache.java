@@ -29,11 +29,15 @@ final class SnapshotAlarmCache {
         return snapshots.stream().map(one -> one.with(findAlarms(one))).toList();
     }
 
+    /// A file that cannot be read now is tried again with the next listing.
     private List<Alarm> findAlarms(Snapshot snapshot) {
-        var file = Path.of(snapshot.path());
-        return alarmsByChecksum.computeIfAbsent(
-                snapshot.sha256(),
-                _ -> readDatabaseEnd(file).map(DatabaseEnd::alarms).orElse(List.of()));
+        var known = alarmsByChecksum.get(snapshot.sha256());
+        if (known != null) {
+            return known;
+        }
+        var alarms = readDatabaseEnd(Path.of(snapshot.path())).map(DatabaseEnd::alarms);
+        alarms.ifPresent(found -> alarmsByChecksum.put(snapshot.sha256(), found));
+        return alarms.orElse(List.of());
     }
 
     static Optional<DatabaseEnd> readDatabaseEnd(Path snapshot) {
@@ -42,7 +46,8 @@ final class SnapshotAlarmCache {
                     ? Optional.of(end)
                     : Optional.empty();
         } catch (IOException e) {
-            LOG.warn("the database in {} cannot be read", snapshot, e);
+            // Retention may have deleted it since the listing. Whoever needs the file reports any other cause.
+            LOG.debug("the database in {} cannot be read", snapshot, e);
             return Optional.empty();
         }
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.port.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,6 +75,22 @@ final class SnapshotDirectoryTest {
         Files.write(file, rotten);
 
         assertThat(SnapshotChecksum.ofFile(file)).isEmpty();
+    }
+
+    @Test
+    void the_noted_revision_includes_the_writes_that_came_just_before_the_stream() throws Exception {
+        var database = Path.of("../../bot-core/src/test/resources/etcd/history-on-3.6.17.db");
+        var content = Arrays.copyOf(Files.readAllBytes(database), (int) Files.size(database) / 512 * 512);
+        var revision = DatabaseEditor.readEnding(database).revision();
+        var origin =
+                new SnapshotDirectory.Origin(NOON, new Url("http", "127.0.0.1", 2379), revision - 1, new ClusterId(7));
+
+        try (var part = snapshotDirectory.beginSnapshot("busy.db")) {
+            part.write(content);
+            part.write(sha256(content));
+
+            assertThat(part.commit(origin).map(Snapshot::revision)).contains(revision);
+        }
     }
 
     @Test
