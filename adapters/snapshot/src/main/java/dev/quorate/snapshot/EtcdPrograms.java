@@ -44,22 +44,26 @@ public record EtcdPrograms(List<Path> folders) {
                         server.version(), server.path(), etcdctl.get().path(), restorer.path()));
     }
 
-    /// Until all members of a restored cluster have started, it records 3.0 as its version, or none.
-    static boolean isPlaceholder(Optional<Version> recorded) {
-        return recorded.filter(version -> version.isAtLeast(3, 1, 0)).isEmpty();
-    }
-
-    /// Returns the oldest programs, whose files all later ones can read.
-    Optional<Toolset> findOldestToolset() throws InterruptedException {
+    /// Prefers this minor version, then the next newer one, then the next older one. Without a version it returns the
+    /// oldest programs, whose files all later ones can read.
+    Optional<Toolset> findNearestToolset(Optional<Version> wanted) throws InterruptedException {
         var versions = new ArrayList<Version>();
         for (var folder : folders) {
             var etcd = folder.resolve("etcd").toAbsolutePath();
             (Files.isExecutable(etcd) ? readVersion(etcd, "--version") : Optional.<Version>empty())
                     .ifPresent(versions::add);
         }
-        var oldest =
-                versions.stream().filter(one -> one.isAtLeast(3, 4, 0)).min(Comparator.comparingInt(Version::minor));
-        return oldest.isPresent() ? findToolset(oldest.get()) : Optional.empty();
+        int minor = wanted.map(Version::minor).orElse(0);
+        versions.removeIf(one -> !one.isAtLeast(3, 4, 0));
+        versions.sort(Comparator.comparing((Version one) -> one.minor() < minor)
+                .thenComparingInt(one -> Math.abs(one.minor() - minor)));
+        for (var version : versions) {
+            var toolset = findToolset(version);
+            if (toolset.isPresent()) {
+                return toolset;
+            }
+        }
+        return Optional.empty();
     }
 
     /// Says which programs are missing for this version, as a clause.

@@ -21,6 +21,9 @@ import java.util.Optional;
 /// etcd's API takes one revision at a time, which is no faster than the clients were, and leases would expire
 /// meanwhile. So the records are appended to a copy of the database, which has no leases for now. etcd then opens
 /// that copy, compacts it and writes it anew. A long log takes several rounds, so that the copy stays small.
+///
+/// Every etcd 3 stores these records alike, so after an upgrade the programs of another version will do. The copy
+/// names no version meanwhile, and the result gets that of the base.
 public record LocalChangeReplayer(LocalRestoreTester machine, long roundBytes) implements ChangeReplayer {
 
     /// etcd keeps about this much in memory for each change, until it is compacted.
@@ -83,11 +86,10 @@ public record LocalChangeReplayer(LocalRestoreTester machine, long roundBytes) i
     private EtcdPrograms.Toolset findToolset(Snapshot base) throws IOException, InterruptedException {
         try (var file = new FileByteSource(Path.of(base.path()))) {
             var version = SnapshotInspector.readVersion(file);
-            var wanted = EtcdPrograms.isPlaceholder(version)
-                    ? ""
-                    : " " + version.orElseThrow().major() + "."
-                            + version.orElseThrow().minor();
-            return machine.findToolset(version)
+            var wanted =
+                    version.map(one -> " " + one.major() + "." + one.minor()).orElse("");
+            return machine.programs()
+                    .findNearestToolset(version)
                     .orElseThrow(() -> new IOException(
                             "my machine lacks the programs of etcd" + wanted + "; see `quorate check`"));
         }
@@ -139,6 +141,7 @@ public record LocalChangeReplayer(LocalRestoreTester machine, long roundBytes) i
             var next = first;
             try (var editor = new DatabaseEditor(etcd.database())) {
                 editor.replaceLeases(Map.of());
+                editor.removeVersions();
                 var bytes = 0L;
                 for (var isFull = false; next.isPresent() && !isFull; next = changes.next()) {
                     var change = next.get();
@@ -164,7 +167,7 @@ public record LocalChangeReplayer(LocalRestoreTester machine, long roundBytes) i
         used.forEach(lease -> ttls.put(lease, DEFAULT_LEASE_SECONDS));
         try (var editor = new DatabaseEditor(database)) {
             editor.replaceLeases(ttls);
-            editor.copyAuthSwitch(base);
+            editor.copyAuthSwitchAndVersions(base);
             editor.commit();
         }
         return used.size();

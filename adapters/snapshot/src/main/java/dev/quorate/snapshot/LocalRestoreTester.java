@@ -73,8 +73,8 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
     public Result restore(Snapshot snapshot, long hashAt, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var version = SnapshotInspector.readVersion(file);
-            var isGuess = EtcdPrograms.isPlaceholder(version);
-            var toolset = findToolset(version);
+            var isGuess = version.isEmpty();
+            var toolset = isGuess ? programs.findNearestToolset(version) : programs.findToolset(version.orElseThrow());
             if (toolset.isEmpty()) {
                 return new NoEtcdBinary(describeMissing(version));
             }
@@ -88,14 +88,8 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
         }
     }
 
-    Optional<EtcdPrograms.Toolset> findToolset(Optional<Version> recorded) throws InterruptedException {
-        return EtcdPrograms.isPlaceholder(recorded)
-                ? programs.findOldestToolset()
-                : programs.findToolset(recorded.orElseThrow());
-    }
-
     private static String describeMissing(Optional<Version> recorded) {
-        return EtcdPrograms.isPlaceholder(recorded)
+        return recorded.isEmpty()
                 ? "the snapshot does not record which etcd version made it"
                 : EtcdPrograms.describeMissing(recorded.orElseThrow());
     }

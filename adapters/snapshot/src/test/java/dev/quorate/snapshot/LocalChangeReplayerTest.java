@@ -27,6 +27,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A long log, for the trees of several levels that short ones do not make. bolt itself checks the result.
 @Tag("slow")
@@ -119,14 +121,16 @@ final class LocalChangeReplayerTest {
         assertThat(home.resolve("drills")).isEmptyDirectory();
     }
 
-    @Test
-    void a_snapshot_from_the_first_seconds_of_a_restored_cluster_has_version_3_0_and_is_a_base_too()
+    /// A restored cluster has 3.0 for its first seconds. The others stand for an upgrade here, and one on the hosts.
+    @ParameterizedTest
+    @ValueSource(strings = {"3.0", "3.3", "3.9"})
+    void a_snapshot_of_a_version_that_this_machine_lacks_is_a_base_too_and_keeps_its_version(String version)
             throws IOException {
         var file = Path.of(saveBase().path());
         var text = Files.readString(file, StandardCharsets.ISO_8859_1);
         assertThat(text).contains("clusterVersion3.");
         var database = text.substring(0, text.length() - 32)
-                .replaceAll("clusterVersion3\\.\\d", "clusterVersion3.0")
+                .replaceAll("clusterVersion3\\.\\d", "clusterVersion" + version)
                 .getBytes(StandardCharsets.ISO_8859_1);
         Files.write(file, database);
         Files.write(file, Sha256.newDigest().digest(database), StandardOpenOption.APPEND);
@@ -137,6 +141,10 @@ final class LocalChangeReplayerTest {
 
         assertThat(DatabaseEditor.readEnding(home.resolve("replayed.db")).revision())
                 .isEqualTo(7);
+        try (var base = new FileByteSource(file);
+                var replayed = new FileByteSource(home.resolve("replayed.db"))) {
+            assertThat(SnapshotInspector.readVersion(replayed)).isEqualTo(SnapshotInspector.readVersion(base));
+        }
     }
 
     @Test

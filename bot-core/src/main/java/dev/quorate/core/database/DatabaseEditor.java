@@ -5,9 +5,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +23,7 @@ import java.util.Set;
 /// the member had, without a request for each, and with the original versions and leases.
 public final class DatabaseEditor implements Closeable {
     private static final int REVISION_BYTES = 2 * Long.BYTES + 1;
+    private static final String STORAGE_VERSION = "storageVersion";
 
     private final FileByteSource bytes;
     private final RandomAccessFile file;
@@ -117,15 +122,36 @@ public final class DatabaseEditor implements Closeable {
         writer.replaceBucket("lease", leases);
     }
 
-    /// Takes over from another database whether etcd demands a login.
-    public void copyAuthSwitch(Path other) throws IOException {
-        try (var theirs = new FileByteSource(other)) {
-            var auth = writer.beginTree();
-            for (var entry : requireBucket(BoltFile.open(theirs), "auth").readEntries()) {
-                auth.add(entry.key(), entry.readWholeValue());
-            }
-            writer.replaceBucket("auth", auth);
+    /// etcd refuses a database that names a later version than its own.
+    public void removeVersions() throws IOException {
+        writeBucket("cluster", List.of());
+        replaceStorageVersion(Optional.empty());
+    }
+
+    /// Takes over from another database whether etcd demands a login, and which version of etcd it is for.
+    public void copyAuthSwitchAndVersions(Path other) throws IOException {
+        try (var otherBytes = new FileByteSource(other)) {
+            var theirs = BoltFile.open(otherBytes);
+            writeBucket("auth", requireBucket(theirs, "auth").readEntries());
+            writeBucket("cluster", requireBucket(theirs, "cluster").readEntries());
+            replaceStorageVersion(theirs.findEntry("meta", STORAGE_VERSION));
         }
+    }
+
+    private void replaceStorageVersion(Optional<BucketEntry> version) throws IOException {
+        var entries = new ArrayList<>(requireBucket(bolt, "meta").readEntries());
+        entries.removeIf(entry -> entry.key().equals(StandardCharsets.US_ASCII.encode(STORAGE_VERSION)));
+        version.ifPresent(entries::add);
+        entries.sort(Comparator.comparing(BucketEntry::key));
+        writeBucket("meta", entries);
+    }
+
+    private void writeBucket(String name, List<BucketEntry> entries) throws IOException {
+        var tree = writer.beginTree();
+        for (var entry : entries) {
+            tree.add(entry.key(), entry.readWholeValue());
+        }
+        writer.replaceBucket(name, tree);
     }
 
     /// Also cuts off the part of the file that bolt has not used yet.

@@ -58,9 +58,16 @@ public final class SnapshotInspector {
         }
     }
 
-    /// Returns the version that the members had agreed on. Its patch number is always 0.
+    /// Returns the version that the members had agreed on. Its patch number is always 0. Until all members of a
+    /// restored cluster have started, it records 3.0, which counts as none.
     public static Optional<Version> readVersion(ByteSource file) throws IOException {
-        return EtcdDatabase.readVersion(BoltFile.open(file));
+        return EtcdDatabase.readVersion(BoltFile.open(file)).filter(version -> version.isAtLeast(3, 1, 0));
+    }
+
+    /// Returns the number that etcd raises with each change of a user or a role.
+    public static long readAuthRevision(ByteSource file) throws IOException {
+        var auth = BoltFile.open(file).findBucket("auth");
+        return auth.isPresent() ? EtcdDatabase.readNumber(auth.get(), "authRevision") : 0;
     }
 
     /// Returns the offset of the byte that is 1 while etcd demands a login, if it is 1.

@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import java.io.IOException;
@@ -72,6 +74,15 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
                 .isPresent();
     }
 
+    /// Two versions of etcd may hash the same data differently, and a false mismatch would take a span away.
+    private static boolean haveDifferentVersions(Snapshot base, Snapshot next) throws IOException {
+        try (var before = new FileByteSource(Path.of(base.path()));
+                var after = new FileByteSource(Path.of(next.path()))) {
+            var version = SnapshotInspector.readVersion(before);
+            return version.isPresent() && !version.equals(SnapshotInspector.readVersion(after));
+        }
+    }
+
     private void test(
             ChangeLogReading reading,
             ChangeLogCatalog catalog,
@@ -89,7 +100,7 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
                 .flatMap(one -> one.bases().stream())
                 .filter(one -> onDisk.isOnDisk(one) && one.revision() < theirs.revision())
                 .findFirst();
-        if (base.isEmpty()) {
+        if (base.isEmpty() || haveDifferentVersions(base.get(), next)) {
             return;
         }
         var ending = DatabaseEditor.readEnding(Path.of(base.get().path()));
