@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// What the files of a log and the snapshots can restore together, and which files are needed for that. Pure.
@@ -26,6 +27,9 @@ public final class ChangeLogCatalog {
 
     /// Hashing and logging in come between the choice of a snapshot's time and its revision.
     private static final Duration SNAPSHOT_DELAY = Duration.ofMinutes(1);
+
+    /// So long retention waits for the test of a new snapshot, which may show that it is damaged or has lost keys.
+    private static final Duration MAX_TEST_WAIT = Duration.ofMinutes(10);
 
     private final NavigableMap<ChangeLogFile, Long> sizes;
     private final List<Snapshot> snapshots;
@@ -52,6 +56,14 @@ public final class ChangeLogCatalog {
             return files.stream()
                     .filter(file -> file.last() >= first && file.first() <= last)
                     .toList();
+        }
+
+        /// Returns the files that lead up to the loss for which this base is held.
+        private List<ChangeLogFile> listFilesUpToLoss(Snapshot held) {
+            return held.provenance()
+                    .keysLost()
+                    .map(lost -> listFiles(held.revision(), lost.revision()))
+                    .orElseGet(() -> listFiles(bases.getFirst().revision(), end.revision()));
         }
 
         public Optional<ChangeLogState.Span> toSpan(boolean isGrowing) {
@@ -137,8 +149,8 @@ public final class ChangeLogCatalog {
                         && !one.at().isAfter(end.at().plus(SNAPSHOT_DELAY)))
                 .toList();
         if (timeline.reason() == LogTimeline.StartReason.BREAK) {
-            stretches.replaceAll(
-                    earlier -> earlier.timeline().equals(timeline) ? earlier : withoutBases(earlier, bases));
+            stretches.replaceAll(earlier ->
+                    earlier.timeline().equals(timeline) ? earlier : withoutBasesOf(timeline, bases, earlier));
         }
         var stretch = new Stretch(timeline, files, start, end, cause, bases);
         if (stretches.stream().noneMatch(earlier -> isCaughtUpBy(stretch, earlier))) {
@@ -155,8 +167,12 @@ public final class ChangeLogCatalog {
                 && earlier.end().at().isAfter(stretch.end().at());
     }
 
-    private static Stretch withoutBases(Stretch stretch, List<Snapshot> foreign) {
-        var own = stretch.bases().stream().filter(one -> !foreign.contains(one)).toList();
+    /// A snapshot from after a break stays foreign when retention has deleted the files that it was a base for.
+    private static Stretch withoutBasesOf(LogTimeline later, List<Snapshot> foreign, Stretch stretch) {
+        var brokenAt = Collections.max(List.of(later.startedAt(), stretch.end().at()));
+        var own = stretch.bases().stream()
+                .filter(one -> !foreign.contains(one) && !one.at().isAfter(brokenAt))
+                .toList();
         return new Stretch(stretch.timeline(), stretch.files(), stretch.start(), stretch.end(), stretch.cause(), own);
     }
 
@@ -178,7 +194,9 @@ public final class ChangeLogCatalog {
             // Another bot may have begun its log before this one ended.
             var overlaps = after.cause() == ChangeLogState.Cause.GAP
                     && after.start().revision() <= before.end().revision();
+            var hasExpired = after.cause() == ChangeLogState.Cause.DAMAGE && endsWithLossOfKeys(before);
             if (!overlaps
+                    && !hasExpired
                     && !isOwnRestore.test(
                             before.timeline().cluster(), after.timeline().cluster())) {
                 var isOver = stretches.stream()
@@ -189,6 +207,14 @@ public final class ChangeLogCatalog {
             }
         }
         return found;
+    }
+
+    /// Retention keeps the files up to such a loss longer than those that follow, which leaves a hole.
+    private boolean endsWithLossOfKeys(Stretch stretch) {
+        return snapshots.stream()
+                .flatMap(one -> one.provenance().keysLost().stream())
+                .anyMatch(lost -> stretch.files().getLast().first() <= lost.revision()
+                        && lost.revision() <= stretch.end().revision());
     }
 
     /// Returns the files that `latest` needs: those since the newest snapshot, unless a later one has all of them.
@@ -209,10 +235,54 @@ public final class ChangeLogCatalog {
                         .equals(Optional.of(stretch.timeline().cluster()));
     }
 
+    /// Returns the other files that a restore of lost data needs, as far as they fit into `maxBytes`. The last loss
+    /// comes first.
+    public Set<ChangeLogFile> findHeldFiles(long maxBytes, Instant now) {
+        var sinceSnapshot = Set.copyOf(listFilesSinceSnapshot());
+        var wanted = stretches.reversed().stream()
+                .flatMap(stretch -> stretch.bases().stream()
+                        .filter(base -> base.provenance().held().isPresent())
+                        .flatMap(base -> stretch.listFilesUpToLoss(base).stream()))
+                .filter(file -> !sinceSnapshot.contains(file) && !isTooOld(file, now))
+                .distinct()
+                .toList();
+        var held = new HashSet<ChangeLogFile>();
+        var bytes = 0L;
+        for (var file : wanted) {
+            bytes += sizeOf(List.of(file));
+            if (bytes <= maxBytes) {
+                held.add(file);
+            }
+        }
+        return held;
+    }
+
+    private static boolean isTooOld(ChangeLogFile file, Instant now) {
+        return file.to().isBefore(now.minus(MAX_AGE));
+    }
+
+    /// Returns the files since the snapshot before the newest, until it is known whether that one must be held.
+    private List<ChangeLogFile> listFilesAwaitingTest(Instant now) {
+        var isUntested = snapshots.stream()
+                .limit(1)
+                .anyMatch(newest -> newest.proof().isEmpty()
+                        && Duration.between(newest.at(), now).abs().compareTo(MAX_TEST_WAIT) < 0);
+        if (!isUntested || snapshots.size() < 2) {
+            return List.of();
+        }
+        var previous = snapshots.get(1);
+        return stretches.stream()
+                .filter(stretch -> stretch.bases().contains(previous))
+                .flatMap(stretch -> stretch.listFiles(previous.revision(), Long.MAX_VALUE).stream())
+                .toList();
+    }
+
     /// Returns the files that are older than every snapshot, too old, or too many for `maxBytes`. The recorder needs
     /// the last changes to continue, so they stay.
     public List<ChangeLogFile> findExpired(long maxBytes, Instant now) {
         var needed = new HashSet<>(listFilesSinceSnapshot());
+        needed.addAll(findHeldFiles(maxBytes, now));
+        needed.addAll(listFilesAwaitingTest(now));
         stretches.reversed().stream()
                 .findFirst()
                 .ifPresent(newest -> needed.addAll(newest.listFiles(newest.end().revision(), Long.MAX_VALUE)));
@@ -226,8 +296,7 @@ public final class ChangeLogCatalog {
         for (var file : sizes.keySet()) {
             var base = oldestBases.get(file.timeline());
             var isUseless = base == null ? file.to().isBefore(oldestTime) : file.last() < base;
-            if (!needed.contains(file)
-                    && (isUseless || bytes > maxBytes || file.to().isBefore(now.minus(MAX_AGE)))) {
+            if (!needed.contains(file) && (isUseless || bytes > maxBytes || isTooOld(file, now))) {
                 expired.add(file);
                 bytes -= sizeOf(List.of(file));
             }

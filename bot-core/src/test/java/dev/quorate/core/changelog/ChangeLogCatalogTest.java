@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// In these logs a file has 100 bytes, and the minute of each change is its revision unless a test shifts it.
@@ -122,6 +125,59 @@ final class ChangeLogCatalogTest {
         assertThat(expired(200, 90)).isEmpty();
 
         snapshot(90, 0);
+        assertThat(expired(200, 90)).as("before its test").isEmpty();
+        assertThat(expired(200, 100)).as("if no test comes").containsExactly(10L, 20L);
+        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(90), "")));
         assertThat(expired(200, 90)).containsExactly(10L, 20L);
+    }
+
+    private void noteOnNewest(UnaryOperator<Provenance> change) {
+        snapshots.set(
+                0, snapshots.getFirst().with(change.apply(snapshots.getFirst().provenance())));
+    }
+
+    private void prune(long maxBytes, long minute) {
+        catalog().findExpired(maxBytes, minute(minute)).forEach(files::remove);
+    }
+
+    @Test
+    void the_end_of_a_lost_history_outlasts_the_snapshots_of_the_wiped_cluster() {
+        log(LogTimeline.StartReason.FIRST, 0, 30, 0);
+        snapshot(5, 0);
+        noteOnNewest(known -> known.heldBecause("the revision fell"));
+        log(LogTimeline.StartReason.BREAK, 0, 200, 40);
+        snapshot(185, 40);
+
+        prune(500, 240);
+
+        assertThat(spans()).containsExactly("5-30 [s5]", "185-200 [s225]");
+        assertThat(expired(200, 240)).as("too large to hold").containsExactly(30L);
+        assertThat(expired(500, 100_000)).as("too old").containsExactly(10L, 20L, 30L);
+    }
+
+    @Test
+    void the_changes_up_to_a_loss_of_keys_stay_and_only_a_hole_elsewhere_is_damage() {
+        log(LogTimeline.StartReason.FIRST, 0, 200, 0);
+        snapshot(5, 0);
+        noteOnNewest(known -> known.heldBecause("keys", Optional.of(new Provenance.KeysLost(25, minute(25)))));
+        snapshot(185, 0);
+
+        prune(500, 200);
+
+        assertThat(spans()).containsExactly("5-30 [s5]", "185-200 [s185]");
+        assertThat(catalog().listInterruptions((_, _) -> false)).isEmpty();
+        files.keySet().removeIf(file -> file.last() == 30);
+        assertThat(catalog().listInterruptions((_, _) -> false)).hasSize(1);
+    }
+
+    @Test
+    void a_snapshot_from_after_a_rollback_does_not_join_the_old_history_when_its_files_expire() {
+        log(LogTimeline.StartReason.FIRST, 0, 60, 0);
+        snapshot(35, 0);
+        log(LogTimeline.StartReason.BREAK, 40, 70, 20);
+        snapshot(41, 20);
+        files.keySet().removeIf(file -> file.to().equals(minute(70)));
+
+        assertThat(spans()).containsExactly("35-60 [s35]");
     }
 }
