@@ -32,7 +32,9 @@ public enum Metric {
     OPEN_FILES("process_open_fds"),
     MOST_FILES("process_max_fds"),
     STARTED("process_start_time_seconds"),
-    LOGINS("grpc_server_started_total", "Authenticate");
+    LOGINS("grpc_server_started_total", "Authenticate"),
+    /// Grows with each change of a user or a role, and when authentication is switched off.
+    AUTH_REVISION("etcd_debugging_auth_revision");
 
     private final String word;
 

@@ -24,6 +24,7 @@ final class EarlySnapshotPolicy {
     private final ChangeLogIndex log;
     private final ChangeLogSettings settings;
     private final Clock clock;
+    private final UnloggedChangePoller unloggedChanges;
 
     /// What the log needs a snapshot for, and the need that the last snapshot was taken for.
     private volatile Optional<String> need = Optional.empty();
@@ -36,6 +37,7 @@ final class EarlySnapshotPolicy {
         this.log = log;
         this.settings = settings;
         clock = log.snapshots().clock();
+        unloggedChanges = new UnloggedChangePoller(log.snapshots().ports().source()::readMetrics, clock);
     }
 
     void update(ChangeLogCatalog catalog) {
@@ -75,9 +77,12 @@ final class EarlySnapshotPolicy {
             return Optional.of("start " + stretch.timeline().number() + " "
                     + stretch.start().revision());
         }
-        return catalog.sizeOf(catalog.listFilesSinceSnapshot()) > settings.maxBytes() / 2
-                ? Optional.of("size " + stretch.bases().getFirst().fileName())
-                : Optional.empty();
+        var base = stretch.bases().getFirst();
+        var room = settings.maxBytes() - catalog.sizeOf(catalog.findHeldFiles(log.retainedBytes(), clock.now()));
+        if (catalog.sizeOf(catalog.listFilesSinceSnapshot()) > room / 2) {
+            return Optional.of("size " + base.fileName());
+        }
+        return unloggedChanges.needsSnapshotAfter(base) ? Optional.of("unlogged " + base.fileName()) : Optional.empty();
     }
 
     /// A cluster that has lost its data is about to be restored, and its snapshot would only push out an older one.

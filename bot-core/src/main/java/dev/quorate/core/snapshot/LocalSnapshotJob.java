@@ -243,7 +243,7 @@ final class LocalSnapshotJob {
     private void prune(Cancellation cancel) throws IOException {
         var onDisk = index.diskCatalog();
         var snapshotFinder = new ExpiredSnapshotFinder(
-                schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
+                schedule, one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
         var expiredHere = snapshotFinder.findExpired(onDisk);
         var expiredEverywhere = snapshotFinder.findExpired(index.catalog());
         for (var file : onDisk.all()) {

@@ -3,9 +3,11 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +50,13 @@ public final class SnapshotSource {
     boolean isAnswering(Url endpoint) {
         return IntStream.range(0, 2)
                 .anyMatch(_ -> etcd.observe(endpoint, READ_TIMEOUT) instanceof EndpointView.Answered);
+    }
+
+    /// Asks one member, and in the next turn another.
+    Optional<Metrics> readMetrics(int turn) {
+        var endpoint = endpoints.get(Math.floorMod(turn, endpoints.size()));
+        return etcd.readVitals(endpoint, Set.of(Vitals.Part.METRICS), READ_TIMEOUT)
+                .latest();
     }
 
     Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {

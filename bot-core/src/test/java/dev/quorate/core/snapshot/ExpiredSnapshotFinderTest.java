@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ final class ExpiredSnapshotFinderTest {
     /// The newest first.
     private final List<Snapshot> folder = new ArrayList<>();
 
+    private SnapshotSchedule schedule = new SnapshotSchedule(Duration.ofHours(6), 2);
     private int taken;
 
     private Snapshot add(long revision, UnaryOperator<Provenance> known) {
@@ -72,8 +74,7 @@ final class ExpiredSnapshotFinderTest {
 
     private void prune(String... inUse) {
         var catalog = catalog();
-        var expired = new ExpiredSnapshotFinder(RetentionPolicy.keepLast(2), Snapshot::isScheduled, Set.of(inUse))
-                .findExpired(catalog);
+        var expired = new ExpiredSnapshotFinder(schedule, Snapshot::isScheduled, Set.of(inUse)).findExpired(catalog);
         folder.clear();
         catalog.all().stream().filter(one -> !expired.contains(one.fileName())).forEach(folder::add);
     }
@@ -230,5 +231,29 @@ final class ExpiredSnapshotFinderTest {
         counts(LongStream.of(1000, 700, 0, 0, 0));
 
         assertThat(keysOfBest()).isEqualTo(1000);
+    }
+
+    private void keepFourWithLog(Duration every) {
+        schedule = new SnapshotSchedule(every, RetentionPolicy.keepLast(4), Optional.of(ChangeLogSettings.DEFAULT));
+    }
+
+    @Test
+    void early_snapshots_do_not_push_out_the_start_of_the_change_log() {
+        keepFourWithLog(Duration.ofDays(4));
+
+        assertThat(week(_ -> 50, restored(100))).contains("/1");
+        for (var weeks = 0; weeks < 6; weeks++) {
+            assertThat(week(_ -> 50, restored(100))).hasSizeLessThanOrEqualTo(7);
+            assertThat(Duration.between(folder.getLast().at(), folder.getFirst().at())
+                            .toDays())
+                    .isBetween(6L, 12L);
+        }
+    }
+
+    @Test
+    void a_change_log_keeps_no_more_snapshots_while_none_is_early() {
+        keepFourWithLog(Duration.ofHours(6));
+
+        assertThat(week(_ -> 50, restored(100))).containsExactly("/28", "/27", "/26", "/25");
     }
 }

@@ -1,0 +1,76 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.SnapshotInspector;
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Notices the changes that no watch reports: those of users, roles and the cluster version. It compares a snapshot
+/// with the members' metrics, because etcd 3.4 lacks `AuthStatus`, and later ones put each such call into the raft log.
+final class UnloggedChangePoller {
+    private static final Logger LOG = LoggerFactory.getLogger(UnloggedChangePoller.class);
+
+    /// The snapshot also waits this long, so that it has the whole of a script's changes.
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+
+    /// Some tools add a user for each client, all day long.
+    private static final Duration PAUSE_AFTER_SNAPSHOT = Duration.ofMinutes(15);
+
+    private final IntFunction<Optional<Metrics>> metricsInTurn;
+    private final Clock clock;
+    private Duration waitUntil;
+    private int polls;
+    private Optional<String> outdatedName = Optional.empty();
+
+    UnloggedChangePoller(IntFunction<Optional<Metrics>> metricsInTurn, Clock clock) {
+        this.metricsInTurn = metricsInTurn;
+        this.clock = clock;
+        waitUntil = clock.elapsed().plus(POLL_INTERVAL);
+    }
+
+    synchronized boolean needsSnapshotAfter(Snapshot newest) {
+        if (outdatedName.filter(name -> !name.equals(newest.fileName())).isPresent()) {
+            outdatedName = Optional.empty();
+            waitUntil = clock.elapsed().plus(PAUSE_AFTER_SNAPSHOT);
+        }
+        if (clock.elapsed().compareTo(waitUntil) < 0) {
+            return false;
+        }
+        if (outdatedName.isPresent()) {
+            return true;
+        }
+        waitUntil = clock.elapsed().plus(POLL_INTERVAL);
+        if (isOutdated(newest)) {
+            outdatedName = Optional.of(newest.fileName());
+        }
+        return false;
+    }
+
+    /// A member that lags has a lower auth revision, and one that has just started may report the version 3.0.
+    private boolean isOutdated(Snapshot snapshot) {
+        try (var file = new FileByteSource(Path.of(snapshot.path()))) {
+            var authRevision = SnapshotInspector.readAuthRevision(file);
+            var version = SnapshotInspector.readVersion(file);
+            var metrics = metricsInTurn.apply(polls++);
+            var authRevisionNow =
+                    metrics.flatMap(read -> read.of(Metric.AUTH_REVISION)).orElse(0L);
+            var minorNow =
+                    metrics.flatMap(read -> read.of(Metric.CLUSTER_VERSION)).orElse(0L);
+            return authRevisionNow > authRevision
+                    || (minorNow > 0
+                            && version.filter(then -> then.minor() != minorNow).isPresent());
+        } catch (IOException e) {
+            LOG.debug("{} cannot be compared with the cluster", snapshot.path(), e);
+            return false;
+        }
+    }
+}
