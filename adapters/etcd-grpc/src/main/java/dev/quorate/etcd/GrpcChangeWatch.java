@@ -14,11 +14,13 @@ import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
+import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
+import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
@@ -26,10 +28,12 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -55,8 +59,9 @@ final class GrpcChangeWatch implements ChangeWatch {
     private static final int WINDOW_BYTES = 4 << 20;
     private static final int MAX_WAITING_BYTES = 4 << 20;
 
-    /// A member answers no read while it loads a backlog, and the next one would have to load it again.
-    private static final Duration BACKLOG_TIMEOUT = Duration.ofSeconds(15);
+    /// A member answers no read while it applies a large deletion or loads a backlog. The next member would have to
+    /// load that again, so one that is alive and has a leader gets this long.
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(30);
 
     /// Enough for the deletion of a million keys of 35 bytes. A message takes up to twice its size of direct memory
     /// while it arrives, and then its size of the heap. `deploy/quorate` limits both.
@@ -77,7 +82,6 @@ final class GrpcChangeWatch implements ChangeWatch {
     private final Receiver receiver = new Receiver();
     private Optional<Future<RangeResponse>> probe = Optional.empty();
     private Deadline nextProbe = GrpcDeadlines.after(PROBE_INTERVAL);
-    private boolean awaitsBacklog;
 
     private GrpcChangeWatch(Url endpoint, ManagedChannel connection, Channel channel, ResponseHeader header) {
         this.endpoint = endpoint;
@@ -106,9 +110,13 @@ final class GrpcChangeWatch implements ChangeWatch {
     }
 
     private static IOException explainFailure(Throwable thrown, Url endpoint) {
+        return explainFailure(thrown, endpoint, TIMEOUT);
+    }
+
+    private static IOException explainFailure(Throwable thrown, Url endpoint, Duration waited) {
         return new IOException(
                 endpoint + " sends no changes: "
-                        + NoAnswerCause.of(thrown, endpoint, NetworkDeadline.of(TIMEOUT))
+                        + NoAnswerCause.of(thrown, endpoint, NetworkDeadline.of(waited))
                                 .clause(),
                 thrown);
     }
@@ -141,8 +149,7 @@ final class GrpcChangeWatch implements ChangeWatch {
     /// Some releases accept a watch from the very revision of a compaction, and leave out its deletions.
     @Override
     public void start(long revision) throws IOException {
-        awaitsBacklog = revision <= revision();
-        if (awaitsBacklog && isCompacted(revision - 1)) {
+        if (revision <= revision() && isCompacted(revision - 1)) {
             receiver.fail(new Compacted());
         } else {
             var _ = WatchMessage.watchAllKeys(channel, revision, MAX_MESSAGE_MIB << 20, receiver);
@@ -165,9 +172,7 @@ final class GrpcChangeWatch implements ChangeWatch {
 
     @Override
     public List<KeyChange> poll() throws IOException {
-        var changes = receiver.take();
-        awaitsBacklog &= changes.isEmpty() || changes.getLast().revision() < revision();
-        return changes;
+        return receiver.take();
     }
 
     /// etcd stores a deletion without the revision that its event has.
@@ -182,11 +187,15 @@ final class GrpcChangeWatch implements ChangeWatch {
 
     @Override
     public OptionalLong pollRevision() {
-        if (probe.isEmpty() && nextProbe.isExpired()) {
+        if (nextProbe.isExpired()) {
             nextProbe = GrpcDeadlines.after(PROBE_INTERVAL);
-            probe = Optional.of(KVGrpc.newFutureStub(channel)
-                    .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(awaitsBacklog ? BACKLOG_TIMEOUT : TIMEOUT)))
-                    .range(PROBE));
+            if (probe.isEmpty()) {
+                probe = Optional.of(KVGrpc.newFutureStub(channel)
+                        .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(BUSY_TIMEOUT)))
+                        .range(PROBE));
+            } else if (!probe.get().isDone()) {
+                requireLeader();
+            }
         }
         var answer = probe.filter(Future::isDone);
         if (answer.isEmpty()) {
@@ -197,9 +206,26 @@ final class GrpcChangeWatch implements ChangeWatch {
             return OptionalLong.of(
                     GrpcDeadlines.await(answer.get(), nextProbe).getHeader().getRevision());
         } catch (StatusRuntimeException e) {
-            receiver.fail(explainFailure(e, endpoint));
+            receiver.fail(explainFailure(e, endpoint, BUSY_TIMEOUT));
             return OptionalLong.empty();
         }
+    }
+
+    /// Fails the watch if the member is silent or has no leader. It lists the members without touching its database.
+    private void requireLeader() {
+        var headers = new Metadata();
+        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+        var asked = ClusterGrpc.newFutureStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
+                .memberList(MemberListRequest.getDefaultInstance());
+        asked.addListener(
+                () -> {
+                    if (asked.state() == Future.State.FAILED) {
+                        receiver.fail(explainFailure(asked.exceptionNow(), endpoint));
+                    }
+                },
+                Runnable::run);
     }
 
     @Override

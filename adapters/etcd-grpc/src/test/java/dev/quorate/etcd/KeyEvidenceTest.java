@@ -18,6 +18,7 @@ import dev.quorate.core.history.MarkText;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.Sample;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -251,6 +252,22 @@ final class KeyEvidenceTest {
         IntStream.range(0, 48).forEach(_ -> seen.put("large", "v".repeat(1 << 20)));
         assertThatThrownBy(() -> seen.watchFrom(6)).hasRootCauseInstanceOf(ChangeWatch.TooLarge.class);
         assertThat(seen.watchFrom(44)).hasSize(10);
+    }
+
+    @Test
+    void a_watch_does_not_take_a_frozen_member_for_a_busy_one() throws IOException {
+        try (var watch = seen.bot.openChangeWatch(seen.endpoint)) {
+            watch.start(2);
+            seen.cluster.freezeMember(0);
+
+            assertThatThrownBy(() -> Await.until(
+                            "an answer",
+                            () -> LongDeadlines.except(watch::pollRevision).isPresent()
+                                    || !watch.poll().isEmpty()))
+                    .cause()
+                    .hasMessageContaining("sends no changes")
+                    .hasMessageNotContaining("30 s");
+        }
     }
 
     @Test
