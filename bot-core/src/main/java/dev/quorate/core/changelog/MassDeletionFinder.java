@@ -1,7 +1,11 @@
 package dev.quorate.core.changelog;
 
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.KeyChange;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +18,7 @@ import java.util.stream.Stream;
 /// Finds where the number of keys fell quickly, in one pass over the changes of one timeline. Clients that delete
 /// about as many keys as they create are no such fall. Where the beginning is in doubt, the earlier one is named,
 /// because a restore to that revision has all the keys.
-final class MassDeletionFinder {
+public final class MassDeletionFinder {
     private static final long MIN_KEYS = 20;
     private static final int MAX_FOUND = 16;
 
@@ -70,13 +74,40 @@ final class MassDeletionFinder {
         }
     }
 
+    /// Returns the largest deletions up to the revision `last`, without the keys that have a lease.
+    public static List<ChangeLogState.Deletion> findUnleased(
+            ChangeLogReader changes, long last, LeasedKeys leased, ClusterId cluster) throws IOException {
+        var finder = new MassDeletionFinder();
+        for (var next = changes.nextChange();
+                next.isPresent() && next.get().change().revision() <= last;
+                next = changes.nextChange()) {
+            var change = next.get().change();
+            var fields = KeyValueFields.of(change.stored());
+            if (!leased.note(fields)) {
+                finder.count(change, fields);
+            }
+            finder.endChange(change, next.get().at());
+        }
+        return finder.listLargest().stream()
+                .map(one -> new ChangeLogState.Deletion(cluster, one.before(), one.last(), one.keys(), one.at()))
+                .toList();
+    }
+
     void add(KeyChange change, KeyValueFields fields, Instant at) {
+        count(change, fields);
+        endChange(change, at);
+    }
+
+    private void count(KeyChange change, KeyValueFields fields) {
         if (change.isDeletion()) {
             fallInRevision++;
             deletedKey = fields.key();
         } else if (fields.version() == 1) {
             fallInRevision--;
         }
+    }
+
+    private void endChange(KeyChange change, Instant at) {
         if (!change.endsRevision()) {
             return;
         }

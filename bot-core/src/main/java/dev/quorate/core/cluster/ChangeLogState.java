@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What the running bot knows of a cluster's change log, on its disk and off-site. Each list has the oldest first.
 ///
@@ -55,7 +56,13 @@ public record ChangeLogState(
             };
         }
 
-        private boolean has(Snapshot snapshot) {
+        public boolean contains(Deletion deletion) {
+            return cluster.equals(deletion.cluster())
+                    && contains(new RestorePoint.AtRevision(deletion.before()))
+                    && contains(new RestorePoint.AtTime(deletion.at()));
+        }
+
+        boolean has(Snapshot snapshot) {
             return snapshot.isReplayed()
                     ? snapshot.provenance().cluster().equals(Optional.of(cluster))
                             && contains(new RestorePoint.AtRevision(snapshot.revision()))
@@ -90,9 +97,9 @@ public record ChangeLogState(
     }
 
     public enum Cause {
-        /// etcd compacted changes that the bot had not received. The bot takes a snapshot at once.
+        /// Changes were compacted, or were too many to fetch. The bot takes a snapshot at once.
         GAP,
-        /// The cluster no longer has the logged history. The bot hurries no snapshot, which would become `latest`.
+        /// The cluster no longer has the logged history. Whether that is a loss, [SnapshotCatalog] decides.
         BREAK,
         /// A file of the log is damaged or missing.
         DAMAGE,
@@ -122,7 +129,7 @@ public record ChangeLogState(
         return spans.reversed().stream().filter(span -> span.has(snapshot)).findFirst();
     }
 
-    /// Returns the span whose end `latest` means. People have given up the rest of one that a restore has replaced.
+    /// Returns the span with the newest data. People have given up the rest of one that a restore has replaced.
     public Optional<Span> findLatestSpan(SnapshotCatalog catalog, Lineage lineage) {
         return catalog.latest()
                 .flatMap(this::findSpanOf)
@@ -134,6 +141,36 @@ public record ChangeLogState(
     /// Returns the spans that have this point, the newest first. After a rollback, several have the same revision.
     public List<Span> findSpansWith(RestorePoint point) {
         return spans.reversed().stream().filter(span -> span.contains(point)).toList();
+    }
+
+    /// Like `findSpansWith`. But advice names the end of a span or the revision before a deletion, and that keeps its
+    /// meaning when a later history reaches the same number.
+    public List<Span> findSpansMeantBy(RestorePoint point) {
+        var all = findSpansWith(point);
+        var advised = all.stream()
+                .filter(span -> point instanceof RestorePoint.AtRevision(var revision)
+                        && ((span.last().revision() == revision && !span.equals(spans.getLast()))
+                                || deletionsIn(span).anyMatch(one -> one.before() == revision)))
+                .toList();
+        return advised.isEmpty() ? all : advised;
+    }
+
+    Stream<Deletion> deletionsIn(Span span) {
+        return deletions.stream().filter(span::contains);
+    }
+
+    /// Returns how far the history of the first snapshot went, if the cluster had left it by the time of the second.
+    Optional<Position> findBreakBetween(Snapshot before, Snapshot after) {
+        var fell = spans.stream()
+                .filter(span -> span.snapshots().getFirst().fileName().equals(before.fileName()))
+                .map(Span::last)
+                .filter(end -> after.revision() < end.revision() && after.at().isAfter(end.at()));
+        var noticed = interruptions.stream()
+                .filter(one -> one.cause() == Cause.BREAK
+                        && one.noticed().isAfter(before.at())
+                        && !one.noticed().isAfter(after.at()))
+                .map(Interruption::before);
+        return Stream.concat(fell, noticed).findFirst();
     }
 
     /// Returns a sentence if the cluster went on after this span, with changes that no replay reaches.

@@ -91,11 +91,13 @@ public record ClusterState(
 
     /// The snapshot that `latest` means, of those on the bot's disk.
     public Optional<Snapshot> snapshot() {
-        return catalog().latestOnDisk();
+        var catalog = catalog();
+        return catalog.latestOnDisk()
+                .map(newest -> catalog.bestToRestore().filter(catalog::isOnDisk).orElse(newest));
     }
 
     public SnapshotCatalog catalog() {
-        return new SnapshotCatalog(snapshots, schedule.offSite(), lineage, at);
+        return new SnapshotCatalog(snapshots, schedule.offSite(), schedule.changeLog(), lineage, at);
     }
 
     /// Returns the health derived from the views, or why none can be derived.

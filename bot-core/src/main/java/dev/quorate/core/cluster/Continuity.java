@@ -11,7 +11,7 @@ public sealed interface Continuity {
 
     record Same() implements Continuity {}
 
-    /// It stays so until a recovery, a restore or `accept data loss`, whatever clients write.
+    /// It stays so until the data is brought back or given up, whatever clients write.
     record Broken(HistoryBreak what) implements Continuity {}
 
     /// This is neither an alarm nor a reason to give up a copy. `unconfirmed` is the sighting whose evidence a

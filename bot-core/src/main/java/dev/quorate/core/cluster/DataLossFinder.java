@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds where a cluster has lost data, from its snapshots alone.
+/// Finds where a cluster has lost data, from its snapshots and its change log.
 ///
 /// A cluster that has lost its data is snapshotted like any other, and would push out the snapshots that matter. So
 /// the last one before a loss is held for good. Its revision and its keys are not enough: new data may overtake them.
@@ -24,11 +24,11 @@ final class DataLossFinder {
     private Optional<KeyCountTrend> currentTrend = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
-    DataLossFinder(List<Snapshot> oldestFirst) {
+    DataLossFinder(List<Snapshot> oldestFirst, ChangeLogState log) {
         for (var at = 0; at < oldestFirst.size(); at++) {
             var one = oldestFirst.get(at);
             if (at > 0) {
-                recordDiscontinuity(oldestFirst.get(at - 1), one);
+                recordDiscontinuity(oldestFirst.get(at - 1), one, log);
             }
             one.keyCount().ifPresent(count -> recordKeyCount(one, count));
             if (one.provenance().held().isPresent()) {
@@ -56,26 +56,34 @@ final class DataLossFinder {
                 .collect(Collectors.toSet());
     }
 
-    private void recordDiscontinuity(Snapshot before, Snapshot after) {
-        findDiscontinuity(before, after).ifPresent(why -> {
-            if (before.provenance().purpose() != Provenance.Purpose.BEFORE_RESTORE) {
-                holdSnapshot(before, why, Optional.empty());
+    private void recordDiscontinuity(Snapshot before, Snapshot after, ChangeLogState log) {
+        var ids = Stream.of(before, after).flatMap(one -> one.provenance().cluster().stream());
+        var known = before.provenance();
+        Optional<Provenance> held;
+        if (ids.distinct().count() > 1) {
+            // Every restore does that, so it takes missing data to make it a loss.
+            held = Optional.of(known.heldBecause(findBreak(before, after, log).orElse("the cluster id changed")));
+        } else {
+            held = findBreak(before, after, log).map(known::heldBeforeBreak);
+        }
+        if (held.isEmpty() && after.hasCorruptAlarm() && !before.hasCorruptAlarm()) {
+            held = Optional.of(known.heldBecause("a CORRUPT alarm was raised"));
+        }
+        if (held.isPresent()) {
+            if (known.purpose() != Provenance.Purpose.BEFORE_RESTORE) {
+                heldByName.put(before.fileName(), before.with(known.fillGapsFrom(held.get())));
             }
             endTrend();
             lossesSinceBreak.clear();
-        });
+        }
     }
 
-    private static Optional<String> findDiscontinuity(Snapshot before, Snapshot after) {
+    private static Optional<String> findBreak(Snapshot before, Snapshot after, ChangeLogState log) {
         if (after.revision() < before.revision()) {
             return Optional.of("the revision fell from " + before.revision() + " to " + after.revision());
         }
-        var ids = Stream.of(before, after).flatMap(one -> one.provenance().cluster().stream());
-        if (ids.distinct().count() > 1) {
-            return Optional.of("the cluster id changed");
-        }
-        return Optional.of("a CORRUPT alarm was raised")
-                .filter(_ -> after.hasCorruptAlarm() && !before.hasCorruptAlarm());
+        return log.findBreakBetween(before, after)
+                .map(end -> "the cluster left the history that I had logged up to revision " + end.revision());
     }
 
     private void recordKeyCount(Snapshot one, KeyCount count) {
@@ -95,7 +103,7 @@ final class DataLossFinder {
         var lost = new Provenance.KeysLost(one.revision(), one.at());
         for (var good : toHold) {
             var had = good.keyCount().orElseThrow().keys();
-            holdSnapshot(good, "the number of keys fell from " + had + " to " + count.keys(), Optional.of(lost));
+            holdSnapshot(good, "the number of keys fell from " + had + " to " + count.keys(), lost);
             lossesSinceBreak.add(lost);
             endTrend();
         }
@@ -108,13 +116,13 @@ final class DataLossFinder {
         var peaks = currentTrend.map(known -> known.findEarlierPeak(one, lost.revision()));
         for (var good : peaks.orElse(List.of())) {
             var had = good.keyCount().orElseThrow().describe();
-            holdSnapshot(good, "most of its " + had + " were deleted", Optional.of(lost));
+            holdSnapshot(good, "most of its " + had + " were deleted", lost);
         }
     }
 
-    private void holdSnapshot(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {
+    private void holdSnapshot(Snapshot one, String why, Provenance.KeysLost lost) {
         if (one.provenance().held().isEmpty()) {
-            heldByName.put(one.fileName(), one.with(one.provenance().heldBecause(why, lost)));
+            heldByName.put(one.fileName(), one.with(one.provenance().heldBecause(why, Optional.of(lost))));
         }
     }
 

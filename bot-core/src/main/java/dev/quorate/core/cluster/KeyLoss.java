@@ -21,7 +21,7 @@ public record KeyLoss(
             return Optional.empty();
         }
         var copies = new Copies(seen, health);
-        var recorded = findRecordedDeletion(seen, health).map(Past.Deletion::fall);
+        var recorded = findRecordedDeletion(seen, health.id()).map(Past.Deletion::fall);
         return history(seen)
                 .flatMap(history -> Stream.concat(history.fall().stream(), recorded.stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
@@ -57,11 +57,24 @@ public record KeyLoss(
                 .max(Comparator.comparing(KeyFall::isInBulk));
     }
 
-    private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterHealth.Clear health) {
+    /// Returns the deletion that the cluster shows now, or that the watch saw before this span's history ended.
+    static Optional<KeyFall> findAbruptFall(ChangeLogState.Span span, ClusterState seen) {
+        var isNewest = span.equals(seen.schedule().changeLog().spans().getLast());
+        return in(seen).filter(loss ->
+                        isNewest && loss.isAbrupt() && loss.health().id().equals(span.cluster()))
+                .map(KeyLoss::fall)
+                .or(() -> findRecordedDeletion(seen, span.cluster())
+                        .filter(then -> then.fall().isInBulk()
+                                && then.at().isAfter(span.first().at())
+                                && (isNewest || then.at().isBefore(span.last().at())))
+                        .map(Past.Deletion::fall));
+    }
+
+    private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterId cluster) {
         return seen.exam()
                 .past()
                 .deletion()
-                .filter(then -> then.cluster().equals(health.id())
+                .filter(then -> then.cluster().equals(cluster)
                         && !seen.lineage().snapshots().isBeforeAcceptedLoss(then.at()));
     }
 
@@ -161,7 +174,7 @@ public record KeyLoss(
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
         var saved = listOwnSnapshots(seen, health).filter(this::isBefore).map(Snapshot::at);
-        var noted = findRecordedDeletion(seen, health)
+        var noted = findRecordedDeletion(seen, health.id())
                 .filter(then -> then.fall().after().revision() >= fall.after().revision())
                 .map(Past.Deletion::at);
         return Stream.of(saved, noted.stream(), written.stream())

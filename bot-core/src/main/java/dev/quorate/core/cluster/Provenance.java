@@ -57,9 +57,21 @@ public record Provenance(
     }
 
     /// When and why it was taken, and what the other members said then.
-    public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {
+    public record Origin(
+            Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement, History history) {
         private static final Origin UNKNOWN = new Origin(Optional.empty(), Purpose.UNKNOWN, Optional.empty());
+
+        public Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {
+            this(sequence, purpose, agreement, new History(false, Optional.empty(), Optional.empty()));
+        }
     }
+
+    /// Its place in the cluster's history. A new bot has no audit record, and learns of losses and repairs from this.
+    ///
+    /// - `precedesBreak`: it is the last snapshot of a history that the cluster has left
+    /// - `settled`: what [RecordedSnapshotUses#settled] was when it was taken
+    /// - `baseAt`: for a replayed one, the time of the snapshot that the replay began with
+    public record History(boolean precedesBreak, Optional<Instant> settled, Optional<Instant> baseAt) {}
 
     /// The snapshots that one bot saves are a series. Numbers grow from one snapshot to the next, whatever the clock
     /// does, and also from one bot to the next.
@@ -147,23 +159,38 @@ public record Provenance(
     }
 
     public Provenance withSequence(Sequence next) {
-        return withOrigin(new Origin(Optional.of(next), purpose(), agreement()));
+        return withOrigin(new Origin(Optional.of(next), purpose(), agreement(), history()));
     }
 
     public Provenance withPurpose(Purpose known) {
-        return withOrigin(new Origin(sequence(), known, agreement()));
+        return withOrigin(new Origin(sequence(), known, agreement(), history()));
     }
 
     public Provenance withAgreement(MemberAgreement found) {
-        return withOrigin(new Origin(sequence(), purpose(), Optional.of(found)));
+        return withOrigin(new Origin(sequence(), purpose(), Optional.of(found), history()));
+    }
+
+    public History history() {
+        return origin.history();
+    }
+
+    public Provenance with(History known) {
+        return withOrigin(new Origin(sequence(), purpose(), agreement(), known));
+    }
+
+    /// An earlier hold keeps its reason.
+    public Provenance heldBeforeBreak(String why) {
+        return heldBecause(held.orElse(why))
+                .with(new History(true, history().settled(), history().baseAt()));
     }
 
     /// Takes the hold and the purpose from another account of the same snapshot, where this one has none.
     public Provenance fillGapsFrom(Provenance other) {
         var known = purpose() == Purpose.UNKNOWN ? withPurpose(other.purpose()) : this;
-        return other.held
-                .filter(_ -> held.isEmpty())
-                .map(why -> known.heldBecause(why, other.keysLost))
-                .orElse(known);
+        if (other.held.isEmpty()) {
+            return known;
+        }
+        var kept = held.isEmpty() ? known.heldBecause(other.held.get(), other.keysLost) : known;
+        return other.history().precedesBreak() ? kept.heldBeforeBreak(other.held.get()) : kept;
     }
 }

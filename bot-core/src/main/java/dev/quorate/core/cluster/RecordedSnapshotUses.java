@@ -9,8 +9,13 @@ import java.util.Optional;
 /// - `saved`: why each plan saved its snapshot
 /// - `restored`: the snapshot of the last restore
 /// - `lossAccepted`: when people last gave up lost data, and with it what only the earlier snapshots have
+/// - `settled`: when people last chose the data to go on with: by that acceptance, or by a recovery or a restore that
+///   left no loss open
 public record RecordedSnapshotUses(
-        Map<String, Provenance.Purpose> saved, Optional<String> restored, Optional<Instant> lossAccepted) {
+        Map<String, Provenance.Purpose> saved,
+        Optional<String> restored,
+        Optional<Instant> lossAccepted,
+        Optional<Instant> settled) {
     public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(Map.of(), Optional.empty());
 
     public RecordedSnapshotUses {
@@ -19,6 +24,11 @@ public record RecordedSnapshotUses(
 
     public RecordedSnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
         this(saved, restored, Optional.empty());
+    }
+
+    public RecordedSnapshotUses(
+            Map<String, Provenance.Purpose> saved, Optional<String> restored, Optional<Instant> lossAccepted) {
+        this(saved, restored, lossAccepted, lossAccepted);
     }
 
     boolean isBeforeAcceptedLoss(Instant at) {

@@ -1,12 +1,13 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.cluster.ChangeLogState.Span;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// How far a restore gets that starts from a snapshot, and the command for that. All advice to restore asks here.
-/// With a change log it goes on to the end of the snapshot's span, but never across a mass deletion.
+/// With a change log it goes on to the end of the snapshot's span, but never across a deletion that a count of the
+/// keys has shown to be a loss. The command names a snapshot or a moment, so it means the same later.
 ///
 /// - `at`: when the cluster had `revision`, if that is known
 /// - `endsAtDeletion`: the log goes on, with a mass deletion
@@ -14,37 +15,45 @@ public record RestoreReach(
         Snapshot snapshot, long revision, Optional<Instant> at, BotCommand command, boolean endsAtDeletion) {
 
     /// The last revision that has the keys, and when their deletion began.
-    private record Stop(long revision, Optional<Instant> at) {
-        static Stop before(Deletion deletion) {
-            return new Stop(deletion.before(), Optional.of(deletion.at().minusMillis(1)));
-        }
-    }
+    private record Stop(long revision, Optional<Instant> at) {}
 
     public static RestoreReach of(Snapshot snapshot, ClusterState seen) {
         var span = seen.schedule().changeLog().findSpanOf(snapshot);
         if (span.isEmpty()) {
             return withoutLog(snapshot);
         }
-        var stop = KeyLoss.in(seen)
-                .filter(loss -> loss.health().id().equals(span.get().cluster()) && !loss.isBefore(snapshot))
-                .map(RestoreReach::findStop)
-                .or(() -> findStop(snapshot, span.get(), seen))
+        var stop = KeyLoss.findAbruptFall(span.get(), seen)
+                .filter(fall -> snapshot.revision() < fall.after().revision())
+                .or(() -> findCountedFall(snapshot, seen))
+                .map(fall -> findStop(fall, span.get(), seen))
                 .filter(found -> found.revision() < span.get().last().revision());
         return along(span.get(), snapshot, stop, seen);
     }
 
     /// Returns the restore that brings the deleted keys back, and loses the least.
     public static Optional<RestoreReach> before(KeyLoss loss) {
-        var stop = findStop(loss);
-        var point = new RestorePoint.AtRevision(stop.revision());
-        return loss.seen().schedule().changeLog().findSpansWith(point).stream()
+
+        return loss.seen().schedule().changeLog().spans().reversed().stream()
                 .filter(span -> span.cluster().equals(loss.health().id()))
+                .flatMap(span -> before(loss.fall(), span, loss.seen()).stream())
                 .findFirst()
-                .map(span -> along(span, span.findBase(point), Optional.of(stop), loss.seen()))
                 .or(() -> loss.snapshot().map(snapshot -> of(snapshot, loss.seen())));
     }
 
-    private static RestoreReach withoutLog(Snapshot snapshot) {
+    private static Optional<RestoreReach> before(KeyFall fall, Span span, ClusterState seen) {
+        var stop = findStop(fall, span, seen);
+        var point = new RestorePoint.AtRevision(stop.revision());
+        return span.contains(point)
+                ? Optional.of(along(span, span.findBase(point), Optional.of(stop), seen))
+                : Optional.empty();
+    }
+
+    /// Goes to the end of the span, whatever was deleted.
+    static RestoreReach toEndOf(Span span, Snapshot snapshot, ClusterState seen) {
+        return along(span, snapshot, Optional.empty(), seen);
+    }
+
+    static RestoreReach withoutLog(Snapshot snapshot) {
         return new RestoreReach(
                 snapshot, snapshot.revision(), Optional.of(snapshot.at()), BotCommand.restore(snapshot), false);
     }
@@ -63,53 +72,56 @@ public record RestoreReach(
         }
         RestorePoint point = new RestorePoint.AtRevision(end.revision());
         // After a rollback, only the time tells the two histories apart.
-        if (log.findSpansWith(point).size() > 1 && end.at().isPresent()) {
+        if (!log.findSpansMeantBy(point).equals(List.of(span)) && end.at().isPresent()) {
             point = new RestorePoint.AtTime(end.at().get());
         }
-        var isLatest = stop.isEmpty()
-                && log.findLatestSpan(seen.catalog(), seen.lineage()).equals(Optional.of(span));
-        var command = isLatest ? BotCommand.RESTORE_LATEST : BotCommand.restore(point);
-        return new RestoreReach(snapshot, end.revision(), end.at(), command, stop.isPresent());
+
+        return new RestoreReach(snapshot, end.revision(), end.at(), BotCommand.restore(point), stop.isPresent());
     }
 
     /// The counts only tell between which revisions the keys went. The log knows where that began.
-    private static Stop findStop(KeyLoss loss) {
-        var fall = loss.fall();
-        var lost = fall.before().keys() - fall.after().keys();
-        return loss.seen().schedule().changeLog().deletions().stream()
-                .filter(one -> one.cluster().equals(loss.health().id())
-                        && one.last() > fall.before().revision()
+    private static Stop findStop(KeyFall fall, Span span, ClusterState seen) {
+        var had = fall.before();
+        var lost = Math.min(had.keys() - fall.after().keys(), had.unleased().orElse(had.keys()));
+        return seen.schedule()
+                .changeLog()
+                .deletionsIn(span)
+                .filter(one -> one.last() > had.revision()
                         && one.before() < fall.after().revision()
                         && 10 * one.keys() >= lost)
                 .findFirst()
-                .map(Stop::before)
-                .orElseGet(() -> new Stop(fall.before().revision(), Optional.empty()));
+                .map(one -> new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
+                .orElseGet(() -> new Stop(had.revision(), Optional.empty()));
     }
 
-    /// For a cluster that cannot be asked: a later snapshot has shown a loss, or one deletion took most of the keys.
-    private static Optional<Stop> findStop(Snapshot snapshot, Span span, ClusterState seen) {
+    /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.
+    public static Optional<KeyFall> findCountedFall(Snapshot snapshot, ClusterState seen) {
+        var log = seen.schedule().changeLog();
+        var span = log.findSpanOf(snapshot);
         var catalog = seen.catalog();
-        var known = span.snapshots().reversed().stream()
-                .filter(one -> one.revision() >= snapshot.revision())
-                .map(one -> catalog.findByName(one.fileName()).orElse(one))
+        var later = catalog.all().reversed().stream()
+                .filter(one -> one.revision() >= snapshot.revision()
+                        && span.filter(own -> own.has(one)).isPresent())
                 .toList();
-        var held = known.stream()
-                .filter(one -> one.provenance().keysLost().isPresent())
-                .findFirst();
-        var base = held.orElse(snapshot);
-        var until =
-                base.provenance().keysLost().map(Provenance.KeysLost::revision).orElse(Long.MAX_VALUE);
-        return base.keyCount()
-                .flatMap(had -> seen.schedule().changeLog().deletions().stream()
-                        .filter(one -> one.cluster().equals(span.cluster())
-                                && one.last() > base.revision()
-                                && one.before() < until)
-                        .filter(one -> held.isPresent()
-                                ? 10 * one.keys() >= had.keys()
-                                : had.isHalvedAt(new KeyCount(one.last(), had.keys() - one.keys())))
-                        .findFirst())
-                .map(Stop::before)
-                .or(() -> held.map(one -> new Stop(one.revision(), Optional.of(one.at()))));
+        for (var one : later) {
+            var lost = one.provenance().keysLost();
+            if (lost.isPresent()) {
+                return one.keyCount()
+                        .map(had -> new KeyFall(had, new KeyCount(lost.get().revision(), 0)));
+            }
+        }
+        // After an earlier moment, the keys may have come back.
+        var now = KeyLoss.history(seen).map(KeyHistory::now);
+        return snapshot.keyCount()
+                .flatMap(had -> later.stream()
+                        .filter(Snapshot::isReplayed)
+                        .flatMap(one -> one.keyCount().stream())
+                        .filter(had::isLostAt)
+                        .filter(has ->
+                                has.revision() == span.orElseThrow().last().revision()
+                                        || now.filter(had::isHalvedAt).isPresent())
+                        .findFirst()
+                        .map(has -> new KeyFall(had, has)));
     }
 
     /// Whether the change log adds anything to the snapshot.

@@ -125,6 +125,17 @@ public record Snapshot(
         return provenance.maker() == Provenance.Maker.REPLAY;
     }
 
+    /// Returns a sentence on the age of its users, if it has authentication enabled. The change log has only keys.
+    public Optional<String> describeUsers() {
+        if (login instanceof SnapshotLogin.NotNeeded || login instanceof SnapshotLogin.Unknown) {
+            return Optional.empty();
+        }
+        var taken = isReplayed() ? provenance.history().baseAt() : Optional.of(at);
+        return Optional.of("Users, passwords and roles go back to "
+                + taken.map(time -> "the snapshot of " + Utc.day(time)).orElse("an earlier snapshot")
+                + ". Repeat any later change to them after the restore.");
+    }
+
     public boolean isScheduled() {
         return provenance.maker() == Provenance.Maker.SCHEDULE;
     }

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Every snapshot of one cluster, on the bot's disk or off-site. All choices among snapshots are made here. Pure.
+/// Every snapshot of one cluster, on the bot's disk or off-site. It alone decides which of them are from before a
+/// loss that is still open, from the stored break and the evidence of [DataLossFinder]. Pure.
 ///
 /// It is stored nowhere. It is made from the listings of both, so a note cannot claim a file or a copy that is gone.
 public final class SnapshotCatalog {
@@ -27,6 +28,7 @@ public final class SnapshotCatalog {
     private final List<Snapshot> all;
     private final List<Snapshot> heldSnapshots;
     private final Set<String> namesToKeep;
+    private final Instant settled;
 
     /// Why a snapshot is not `latest`, however new it is.
     public enum Flaw {
@@ -53,22 +55,40 @@ public final class SnapshotCatalog {
             Optional<SnapshotScheduleState.OffSiteListing> offSite,
             Lineage lineage,
             Instant now) {
+        this(files, offSite, ChangeLogState.OFF, lineage, now);
+    }
+
+    SnapshotCatalog(
+            List<Snapshot> files,
+            Optional<SnapshotScheduleState.OffSiteListing> offSite,
+            ChangeLogState log,
+            Lineage lineage,
+            Instant now) {
         this.lineage = lineage;
         files.forEach(file -> namesOnDisk.add(file.fileName()));
         var ordered = new SnapshotOrder(lineage, now)
                 .newestFirst(offSite.map(listed -> mergeWithOffSite(files, listed)).orElse(files).stream()
                         .map(this::withPurpose)
                         .toList());
-        var losses = new DataLossFinder(ordered.reversed().stream()
-                .filter(SnapshotCatalog::isTrustworthy)
-                .toList());
+        var losses = new DataLossFinder(
+                ordered.reversed().stream()
+                        .filter(SnapshotCatalog::isTrustworthy)
+                        .toList(),
+                log);
+        settled = Stream.concat(
+                        Stream.of(lineage.snapshots().settled()),
+                        ordered.stream().map(one -> one.provenance().history().settled()))
+                .flatMap(Optional::stream)
+                .filter(at -> !Snapshot.isInFuture(at, now))
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
         var lastBeforeBreak = ordered.stream()
                 .filter(one -> isTrustworthy(one) && Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
                 .findFirst();
         all = ordered.stream()
                 .map(losses::withHold)
-                .map(one -> one.provenance().held().isEmpty() && lastBeforeBreak.equals(Optional.of(one))
-                        ? one.with(one.provenance().heldBecause("the cluster lost data that this snapshot has"))
+                .map(one -> lastBeforeBreak.equals(Optional.of(one))
+                        ? one.with(one.provenance().heldBeforeBreak("the cluster lost data that this snapshot has"))
                         : one)
                 .toList();
         heldSnapshots = all.stream()
@@ -130,20 +150,23 @@ public final class SnapshotCatalog {
         return namesOnDisk.contains(one.fileName());
     }
 
-    /// What `latest` means: the last one taken that has no flaw.
+    /// The last one taken that has no flaw. It may be from after a loss, so advice asks [RestoreChoice].
     public Optional<Snapshot> latest() {
         return latest(_ -> true);
     }
 
-    /// An empty snapshot, or one with an unknown id, counts only where there is no other. A replayed one counts only
-    /// once it has been restored, because a mere preview makes one.
+    /// An empty snapshot, or one with an unknown id, counts only where there is no other.
     private Optional<Snapshot> latest(Predicate<Snapshot> wanted) {
-        var among = wanted.and(
-                one -> !one.isReplayed() || lineage.snapshots().restored().equals(Optional.of(one.fileName())));
+        var among = wanted.and(one -> !isOnlyPreviewed(one));
         return Stream.of(Optional.<Flaw>empty(), Optional.of(Flaw.OTHER_CLUSTER), Optional.of(Flaw.EMPTY))
                 .flatMap(tolerated ->
                         all.stream().filter(among).filter(one -> findFlaw(one).equals(tolerated)))
                 .findFirst();
+    }
+
+    /// A replayed snapshot counts only once it has been restored, because a mere preview makes one.
+    private boolean isOnlyPreviewed(Snapshot one) {
+        return one.isReplayed() && !lineage.snapshots().restored().equals(Optional.of(one.fileName()));
     }
 
     public Optional<Snapshot> latestOnDisk() {
@@ -154,7 +177,27 @@ public final class SnapshotCatalog {
     public Optional<Snapshot> bestToRestore() {
         return latest().or(() ->
                         undamaged().filter(one -> !wasReplacedByRestore(one)).findFirst())
-                .map(one -> findBeforeLoss(one).orElse(one));
+                .map(one -> findBeforeLoss(one).orElse(one))
+                .map(this::findBeforeUnsettledBreak);
+    }
+
+    /// New data can outgrow the lost data. Without the stored break, only the notes then tell of the loss.
+    private Snapshot findBeforeUnsettledBreak(Snapshot one) {
+        if (Copy.of(one, lineage).timeline() == Copy.Timeline.LOST) {
+            return one;
+        }
+        return listHeldBefore(one)
+                .filter(good -> good.provenance().history().precedesBreak()
+                        && !isSettled(good)
+                        && !good.at().plus(RECENT_LOSS_AGE).isBefore(one.at()))
+                .reduce((_, older) -> older)
+                .map(this::findBeforeFirstLoss)
+                .orElse(one);
+    }
+
+    /// Whether people have chosen the data to go on with since this snapshot was taken.
+    public boolean isSettled(Snapshot one) {
+        return one.at().isBefore(settled);
     }
 
     /// The newest that this bot has restored in a test.
@@ -253,7 +296,7 @@ public final class SnapshotCatalog {
     /// Returns the newest snapshot that has writes which the cluster has lost in an open break.
     public Optional<Snapshot> findOfLostHistory() {
         return undamaged()
-                .filter(one -> Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
+                .filter(one -> !isOnlyPreviewed(one) && Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
                 .findFirst();
     }
 
@@ -289,10 +332,10 @@ public final class SnapshotCatalog {
 
     /// Whoever asks for a snapshot after a deletion says that it was meant, as `accept data loss` does.
     private boolean isLossAccepted(Snapshot good) {
-        if (lineage.snapshots().isBeforeAcceptedLoss(good.at())) {
+        var lost = good.provenance().keysLost();
+        if (lineage.snapshots().isBeforeAcceptedLoss(good.at()) || (lost.isEmpty() && isSettled(good))) {
             return true;
         }
-        var lost = good.provenance().keysLost();
         var requested =
                 newerThan(good).stream().filter(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED);
         return lost.isPresent()

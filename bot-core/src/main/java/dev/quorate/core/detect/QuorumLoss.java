@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
@@ -67,7 +68,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             Severity.CRITICAL,
             "There is no quorum, and most members cannot start.",
             "The data of a majority is gone, damaged, or a copy that may lack writes.",
-            "`recover cluster from X`, or `restore cluster from latest` if no member has data.");
+            "`recover cluster from X`, or `restore cluster from SNAPSHOT` if no member has data.");
     static final Code ALL_PEER_URLS_WRONG = new Code(
             "all-peer-urls-wrong",
             Layer.CLUSTER,
@@ -285,11 +286,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .filter(isUnfit.negate())
                 .findFirst()
                 .or(this::findUnreadPod);
-        var snapshot = source.findBetterSnapshot(survivor);
-        if (survivor.isPresent() && snapshot.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
+        var reach = source.findBetterRestore(survivor);
+        if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
         }
-        if (survivor.isPresent() && snapshot.isEmpty()) {
+        if (survivor.isPresent() && reach.isEmpty()) {
             var inTheWay = source.rankSurvivors().stream()
                     .takeWhile(isUnfit)
                     .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
@@ -308,7 +309,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             var cures = adviseStopToCompare(survivor.get(), best.get()).orElse(usual);
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
-        var reach = snapshot.map(one -> RestoreReach.of(one, seen));
+
         var restore = reach.<Cure>map(one -> offerRebuild(
                         (survivor.isEmpty() ? SEARCH_OR_RESTORE : "Restore")
                                 + (one.usesLog()
@@ -317,7 +318,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                                 + Utc.day(one.snapshot().at()))
                                 + ". All writes since then will be lost. The restore keeps any old etcd files"
                                 + " on the hosts as a backup.",
-                        source.restoreCommand(one.snapshot())))
+                        source.restoreCommand(one)))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
                         + SEARCH_OR_RESTORE + " one of your own backups with `etcdutl snapshot restore`."));
         var salvage = found.stream()
@@ -326,7 +327,21 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var best = reach.map(one -> one.toCopy(seen.lineage()))
                 .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
         return new SetAsideData(seen)
-                .adviseIfAhead(best, Stream.concat(salvage, Stream.of(restore)).toList());
+                .adviseIfAhead(
+                        best,
+                        Stream.of(salvage, Stream.of(restore), reach.flatMap(this::offerNewestData).stream())
+                                .flatMap(cures -> cures)
+                                .toList());
+    }
+
+    private Optional<Cure> offerNewestData(RestoreReach advised) {
+        return RestoreChoice.of(seen)
+                .filter(choice -> choice.isInDoubt() && choice.best().equals(advised))
+                .map(choice -> new Cure.Command(
+                        choice.describeLoss() + " Only if that loss was intended, restore the newest data instead.",
+                        new RebuildSource(seen)
+                                .restoreCommand(choice.afterLoss().orElseThrow()),
+                        Cure.Turn.INSTEAD));
     }
 
     /// The volume of a pod is not read, so one whose etcd is silent may have the data.
@@ -372,8 +387,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
         var rivals = Stream.concat(
                 new SetAsideData(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
-                seen.catalog().bestToRestore().stream()
-                        .map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage())));
+                RestoreChoice.of(seen).stream().map(choice -> choice.best().toCopy(seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         var words = "A snapshot or a backup may have newer data than " + survivor
                 + ". I can compare them only while etcd on " + survivor + " is stopped.";

@@ -13,7 +13,9 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.EarlierDenials;
@@ -87,7 +89,8 @@ public record PlanRequestHandler(
         var attempt = plan(
                 withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
         var denials = new EarlierDenials(recorder, clock);
-        switch (supplied.applyTo(attempt.planned())) {
+        switch (askAboutLatest(planRequest, supplied, attempt.seen())
+                .orElseGet(() -> supplied.applyTo(attempt.planned()))) {
             case Refusal refusal ->
                 explainRefusal(
                         incoming,
@@ -113,6 +116,19 @@ public record PlanRequestHandler(
                 notifier.answerInRoom(incoming, text);
             }
         });
+    }
+
+    /// The observation may show a loss that nobody knew of when the file for `latest` was prepared.
+    private static Optional<Planned> askAboutLatest(
+            ParsedCommand.PlanRequest asked, SnapshotProvider.Result supplied, ClusterState seen) {
+        if (asked.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)
+                && word.equalsIgnoreCase("latest")
+                && supplied instanceof SnapshotProvider.Ready(_, var fileName)
+                && fileName.isPresent()) {
+            return LatestRestoreGuard.findRefusal(seen, fileName.flatMap(seen.catalog()::findByName))
+                    .map(Planned.class::cast);
+        }
+        return Optional.empty();
     }
 
     /// A moment becomes the name of its replayed snapshot, so that the plan and the record name one exact file.

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
@@ -155,9 +155,8 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 .ifPresent(since -> rows.add(Report.Row.text("I first saw the fault at " + Utc.clock(since) + ", "
                         + Amounts.roughly(Duration.between(since, seen.at())) + " ago.")));
         if (inquiry.topic() == Topic.UNKNOWN || inquiry.topic() == Topic.OVERVIEW || inquiry.topic() == Topic.RESTORE) {
-            rows.add(Report.Row.text(seen.catalog()
-                    .bestToRestore()
-                    .map(snapshot -> RestoreReach.of(snapshot, seen).describeSource())
+            rows.add(Report.Row.text(RestoreChoice.of(seen)
+                    .map(choice -> choice.best().describeSource())
                     .orElse("I have no snapshot to restore.")));
         }
         if (inquiry.topic() == Topic.UNKNOWN && seen.exam().runs().isEmpty()) {

@@ -48,7 +48,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// It is about a snapshot that the plan can do without.
         SAVES_FIRST(""),
         /// Writes from an aborted recovery lie set aside. It is repeated when the run ends.
-        STRANDED_WRITES("");
+        STRANDED_WRITES(""),
+        /// The rebuilt cluster will still lack the data that was lost, so this run does not close the break.
+        LOSS_STAYS_OPEN(WARNING_LABEL);
 
         private final String label;
 

@@ -13,6 +13,7 @@ import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRebuild;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -58,6 +59,12 @@ final class StatefulSetGuard {
                 || (runbook.name().equals("remove-member") && isIdleLearner(ask.target("X"), seen));
         if (operator.isEmpty() && isPlannable && ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)) {
             return runbook.plan(ask, seen);
+        }
+        if (runbook.name().equals("restore-cluster") && ask.word("SNAPSHOT").equalsIgnoreCase("latest")) {
+            var question = LatestRestoreGuard.findRefusal(seen, seen.snapshot());
+            if (question.isPresent()) {
+                return question.get();
+            }
         }
         var why = isPlannable
                 ? "I may not change its pods. The Role in " + PodRepairFacts.ROLE_FILE + " would allow that."

@@ -5,7 +5,7 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -96,7 +96,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         var rebuild = new RebuildSource(seen);
         return switch (kind) {
             case RECOVER -> rebuild.bestSurvivor().map(rebuild::recoverCommand);
-            case RESTORE -> seen.catalog().bestToRestore().map(rebuild::restoreCommand);
+            case RESTORE -> RestoreChoice.of(seen).map(RestoreChoice::best).map(rebuild::restoreCommand);
         };
     }
 
@@ -108,9 +108,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
-            case RESTORE ->
-                RestoreReach.of(seen.catalog().bestToRestore().orElseThrow(), seen)
-                        .describeSource();
+            case RESTORE -> RestoreChoice.of(seen).orElseThrow().best().describeSource();
         };
         var condition = command.clause().isEmpty()
                 ? "you are sure that no milder repair works"

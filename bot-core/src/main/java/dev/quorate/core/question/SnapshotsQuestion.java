@@ -1,9 +1,8 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.finding.Question;
@@ -57,7 +56,8 @@ record SnapshotsQuestion() implements Question {
         if (log.isOn() || !log.spans().isEmpty()) {
             rows.add(Row.text(String.join(" ", log.describeSpans()) + " " + log.describeProof(seen.at())));
         }
-        rows.addAll(explainLatestAlias(catalog, log.findLatestSpan(catalog, seen.lineage())));
+        var choice = RestoreChoice.of(seen);
+        choice.flatMap(one -> explainLatest(one, catalog)).map(Row::text).ifPresent(rows::add);
         // Those that retention spares are the ones that somebody looks for.
         var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestoreTested())
                 .flatMap(Optional::stream)
@@ -88,11 +88,11 @@ record SnapshotsQuestion() implements Question {
                     "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
-        var rescue = catalog.bestToRestore()
-                .filter(_ -> newest.filter(one -> !catalog.wasReplacedByRestore(one))
-                        .flatMap(catalog::findBeforeLoss)
-                        .isPresent())
-                .map(best -> "preview " + RestoreReach.of(best, seen).command().typed());
+        var isAfterLoss = newest.filter(one -> !catalog.wasReplacedByRestore(one))
+                .flatMap(catalog::findBeforeLoss)
+                .isPresent();
+        var rescue = choice.filter(one -> isAfterLoss || one.afterLoss().isPresent())
+                .map(one -> "preview " + one.best().command().typed());
         if (rescue.isPresent()) {
             return endWithCommand(rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
@@ -107,21 +107,16 @@ record SnapshotsQuestion() implements Question {
         return Report.of(rows).offering(List.of(command));
     }
 
-    private static List<Row> explainLatestAlias(SnapshotCatalog catalog, Optional<ChangeLogState.Span> span) {
-        var rows = new ArrayList<Row>();
-        catalog.latest().ifPresent(latest -> {
-            if (span.isPresent()) {
-                rows.add(Row.text("`latest` means `" + latest.fileName() + "` with the logged changes up to revision "
-                        + span.get().last().revision() + "."));
-            } else if (!catalog.newerThan(latest).isEmpty()) {
-                rows.add(Row.text("`latest` means `" + latest.fileName() + "`."));
-            }
-            catalog.findBeforeLoss(latest)
-                    .ifPresent(good -> rows.add(
-                            Row.text("`latest` was taken after a loss of data. The last snapshot before that loss is `"
-                                    + good.fileName() + "`.")));
-        });
-        return rows;
+    private static Optional<String> explainLatest(RestoreChoice choice, SnapshotCatalog catalog) {
+        var best = choice.best();
+        var meaning = "`latest` means `" + best.snapshot().fileName() + "`"
+                + (best.usesLog() ? " with the logged changes up to revision " + best.revision() + "." : ".");
+        if (choice.afterLoss().isPresent()) {
+            return Optional.of(
+                    choice.describeLoss() + " " + (choice.isInDoubt() ? "`latest` asks which one you want." : meaning));
+        }
+        var isObvious = !best.usesLog() && catalog.newerThan(best.snapshot()).isEmpty();
+        return isObvious || catalog.latest().isEmpty() ? Optional.empty() : Optional.of(meaning);
     }
 
     /// Shows how far back the snapshots reach. Of many days, evenly spread ones are taken.

@@ -74,7 +74,8 @@ public final class LineageReader {
                 builder.highestRevision,
                 builder.heldDownHosts,
                 builder.setAsideIds,
-                new RecordedSnapshotUses(builder.savedSnapshots, builder.restoredSnapshot, builder.lossAccepted));
+                new RecordedSnapshotUses(
+                        builder.savedSnapshots, builder.restoredSnapshot, builder.lossAccepted, builder.settled));
     }
 
     private static final class LineageBuilder {
@@ -90,6 +91,7 @@ public final class LineageReader {
         private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
         private Optional<String> restoredSnapshot = Optional.empty();
         private Optional<Instant> lossAccepted = Optional.empty();
+        private Optional<Instant> settled = Optional.empty();
 
         void add(PastRun run) {
             switch (run.kind()) {
@@ -102,6 +104,9 @@ public final class LineageReader {
             }
             if (run.isDone()) {
                 heldDownHosts.removeAll(run.hosts());
+            }
+            if (run.settlesLosses()) {
+                settled = Optional.of(run.at());
             }
             heldDownHosts.addAll(run.hostsHeldDown());
             savedSnapshots.putAll(run.snapshots().saved());

@@ -75,8 +75,8 @@ record PastRun(
     /// It starts the members as they are, and its card warned that writes may be missing.
     record MayLose() implements Outcome {}
 
-    /// The cluster continues from one copy.
-    record Rebuilds() implements Outcome {}
+    /// The cluster continues from one copy, which may lack the data that was lost in a break.
+    record Rebuilds(boolean leavesLossOpen) implements Outcome {}
 
     record Accepts(Instant breakNoticed) implements Outcome {}
 
@@ -109,13 +109,14 @@ record PastRun(
     }
 
     private static Outcome findOutcome(Plan plan, Kind kind) {
+        var rebuilds = new Rebuilds(plan.typedRemarks().has(Remark.Kind.LOSS_STAYS_OPEN));
         return switch (kind) {
             case ORDINARY -> new Keeps();
-            case RESTORE, SPLIT_RECOVERY -> new Rebuilds();
+            case RESTORE, SPLIT_RECOVERY -> rebuilds;
             case ACCEPTANCE -> new Accepts(plan.acceptedLoss().orElseThrow().noticed());
             case RECOVERY ->
                 plan.survivor().isPresent()
-                        ? new Rebuilds()
+                        ? rebuilds
                         : plan.typedRemarks().has(Remark.Kind.DATA_RISK) ? new MayLose() : new Keeps();
         };
     }
@@ -190,8 +191,17 @@ record PastRun(
     }
 
     /// Whether people have approved that the cluster continues from another copy, and it does.
-    boolean rebuildsCluster() {
+    private boolean rebuildsCluster() {
         return outcome instanceof Rebuilds && (served || isDone());
+    }
+
+    boolean closesBreak() {
+        return rebuildsCluster() && outcome instanceof Rebuilds(var leavesLossOpen) && !leavesLossOpen;
+    }
+
+    /// Whether people have chosen by this run to go on without whatever the cluster now lacks.
+    boolean settlesLosses() {
+        return closesBreak() || (isDone() && (outcome instanceof Accepts || outcome instanceof MayLose));
     }
 
     /// Whether writes may be missing since this run, with the consent of its approvers.

@@ -276,7 +276,7 @@ public final class RevisionTracker {
         var lastBreak = stored.flatMap(MarkText::toLostHistory);
         var epoch = new Epoch(
                 replacement.map(PastRun::name).orElse(""),
-                findLast(runs, PastRun::rebuildsCluster).map(PastRun::name).orElse(""),
+                findLast(runs, PastRun::closesBreak).map(PastRun::name).orElse(""),
                 lastBreak.map(LostHistory::latest));
         var isRebuilt = !epoch.rebuiltBy().isEmpty()
                 && stored.filter(text -> text.after().equals(epoch.rebuiltBy())).isEmpty();

@@ -6,7 +6,6 @@ import dev.quorate.core.changelog.ChangeRecorder;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
@@ -24,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 
 /// Gathers what the catalog of one cluster's change log is made from. Recording, copying and restores share it, each
 /// on its own thread, and no lock is held while the off-site storage is called.
@@ -46,8 +46,12 @@ final class ChangeLogIndex {
     private final ReadWriteLock filesLock = new ReentrantReadWriteLock();
 
     private Optional<Listing> listing = Optional.empty();
-    private volatile ChangeLogState state =
-            new ChangeLogState(true, List.of(), List.of(), Map.of(), List.of(), Optional.empty());
+
+    /// Between its two counts, only the deletions that were located there count.
+    private Optional<DeletionLocator.Located> located = Optional.empty();
+
+    /// Where the log of an earlier bot ends, if the cluster has left that history.
+    private volatile Optional<ChangeLogState.Interruption> inheritedBreak = Optional.empty();
 
     /// It holds for as long as `version` stays the same.
     private record Listing(
@@ -58,6 +62,7 @@ final class ChangeLogIndex {
         this.settings = settings;
         ports = snapshots.ports().changeLog().orElseThrow();
         notes = new ChangeLogNotes(snapshots.ports().folder());
+        snapshots.publish(new ChangeLogState(true, List.of(), List.of(), Map.of(), List.of(), Optional.empty()));
         var source = snapshots.ports().source();
         recorder = new ChangeRecorder(
                 new ChangeRecorder.Surroundings(
@@ -180,7 +185,15 @@ final class ChangeLogIndex {
 
     /// Never waits.
     ChangeLogState state() {
-        return state;
+        return snapshots.scheduleState().changeLog();
+    }
+
+    synchronized void note(DeletionLocator.Located found) {
+        located = Optional.of(found);
+    }
+
+    void noteInheritedBreak(ChangeLogState.Interruption found) {
+        inheritedBreak = Optional.of(found);
     }
 
     /// Brings the state up to date, and returns the catalog that it shows.
@@ -196,20 +209,19 @@ final class ChangeLogIndex {
                 .flatMap(stretch ->
                         stretch.toSpan(growing.filter(stretch.files()::contains).isPresent()).stream())
                 .toList();
-        var deletions = notes
-                .mergeDeletions(progress.deletions(), snapshots.clock().now())
-                .stream()
-                .filter(one -> spans.stream()
-                        .anyMatch(span -> span.cluster().equals(one.cluster())
-                                && span.contains(new RestorePoint.AtRevision(one.before()))
-                                && span.contains(new RestorePoint.AtTime(one.at()))))
+        var recorded =
+                notes.mergeDeletions(progress.deletions(), snapshots.clock().now());
+        var deletions = located.map(exact -> exact.replaceIn(recorded)).orElse(recorded).stream()
+                .filter(one -> spans.stream().anyMatch(span -> span.contains(one)))
                 .toList();
-        state = new ChangeLogState(true, spans, listInterruptions(catalog), faults, deletions, notes.lastProven());
+        snapshots.publish(
+                new ChangeLogState(true, spans, listInterruptions(catalog), faults, deletions, notes.lastProven()));
         return catalog;
     }
 
     List<ChangeLogState.Interruption> listInterruptions(ChangeLogCatalog catalog) {
-        return catalog.listInterruptions(this::isOwnRestore);
+        return Stream.concat(inheritedBreak.stream(), catalog.listInterruptions(this::isOwnRestore).stream())
+                .toList();
     }
 
     /// A newly installed bot has no record of the id that it has replaced.

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class ChangeLogJob {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogJob.class);
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration EXAMINATION_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CRASH_DELAY = Duration.ofSeconds(10);
 
     /// An election or a restart of a member is no news.
@@ -47,6 +48,8 @@ final class ChangeLogJob {
     private final Clock clock;
     private final OffSiteCaller calls;
     private final PointInTimeRestorer restorer;
+    private final DeletionLocator deletions;
+    private final InheritedLogChecker inherited;
     private final ChangeLogNoticeText text;
     private final List<Loop> loops = new ArrayList<>();
     private volatile Duration startedAt;
@@ -82,11 +85,14 @@ final class ChangeLogJob {
         earlySnapshots = new EarlySnapshotPolicy(log, settings);
         calls = new OffSiteCaller(host.threads(), clock);
         restorer = new PointInTimeRestorer(log, fetcher, host.snapshotsInUse(), host.isLeading());
+        deletions = new DeletionLocator(log, fetcher, calls, host.isLeading());
+        inherited = new InheritedLogChecker(log, calls, host.isLeading());
         text = new ChangeLogNoticeText(index.ports().cluster());
         startedAt = clock.elapsed();
         nextCleanupAt = clock.elapsed();
         loops.add(new Loop(log.recorder()::runPass, log.recorder()::stop, new AtomicBoolean()));
         loops.add(new Loop(this::keepHouse, () -> {}, new AtomicBoolean()));
+        loops.add(new Loop(this::examineLosses, () -> {}, new AtomicBoolean()));
         log.ports().offSiteStorage().ifPresent(storage -> {
             var copier = new ChangeLogCopier(log, storage, host.threads());
             loops.add(new Loop(() -> copier.runPass(host.isLeading()), () -> {}, new AtomicBoolean()));
@@ -163,6 +169,21 @@ final class ChangeLogJob {
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());
         return log.pollInterval();
+    }
+
+    /// Without this, a restore still works, but the advice may go further back. Returns the pause until the next time.
+    private synchronized Duration examineLosses() {
+        try {
+            var catalog = log.refresh();
+            inherited.check(catalog);
+            deletions.locate(catalog);
+            var _ = log.refresh();
+            return EXAMINATION_INTERVAL;
+        } catch (IOException e) {
+            LOG.info(
+                    "the change log of {} cannot be examined: {}", index.ports().cluster(), IoErrorText.describe(e));
+            return CLEANUP_INTERVAL;
+        }
     }
 
     /// The watch reports what lasts. A gap ends with the next snapshot, before the watch has seen it.
@@ -243,11 +264,13 @@ final class ChangeLogJob {
                     .toList());
         }
         try (var reading = startReading(point.isPresent())) {
+            var _ = examineLosses();
             var result = point.isPresent()
                     ? restorer.obtain(reading, point.get(), progress)
                     : restorer.obtainLatest(reading, ready, progress);
             log.forgetListing();
-            var _ = log.refresh();
+            // The keys of the replayed snapshot may show a loss.
+            var _ = examineLosses();
             return result;
         } catch (IOException e) {
             return fetcher.refusal(

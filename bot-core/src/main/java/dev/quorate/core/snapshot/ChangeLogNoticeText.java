@@ -37,7 +37,8 @@ record ChangeLogNoticeText(ClusterName cluster) {
                 switch (found.cause()) {
                     case GAP ->
                         "The change log of " + cluster + " has a gap" + where
-                                + ": I was not connected, and cannot get those changes any more." + untilSnapshot;
+                                + ": etcd had compacted the next changes, or sending them would have slowed it down."
+                                + untilSnapshot;
                     case DAMAGE ->
                         "A file of the change log of " + cluster + " is damaged or missing" + where + "."
                                 + untilSnapshot;
@@ -45,11 +46,8 @@ record ChangeLogNoticeText(ClusterName cluster) {
                         "A replay of the change log of " + cluster + where + " gave other data than the cluster had."
                                 + untilSnapshot;
                     case BREAK ->
-                        cluster + " no longer has the history that I logged up to revision "
-                                + found.before().revision() + " ("
-                                + Utc.day(found.before().at())
-                                + "), so it may have lost data.\nI can still restore that history. I can restore"
-                                + " later moments only from the next snapshot on.";
+                        "The change log of " + cluster + " ends" + where + ": the cluster no longer has that history."
+                                + untilSnapshot;
                 });
     }
 

@@ -234,7 +234,7 @@ final class LocalSnapshotJob {
                     && found.provenance().held().isPresent();
             var keysLost = found.provenance().keysLost();
             if (isNewHold && keysLost.map(losses::add).orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
-                notifier.tellRooms(notifier.text().snapshotHeld(found));
+                notifier.reportHold(found);
             }
         }
     }

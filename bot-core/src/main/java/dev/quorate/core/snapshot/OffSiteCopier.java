@@ -241,7 +241,7 @@ final class OffSiteCopier {
                         && catalog.listPreLossSnapshots(catalog.all().getFirst())
                                         .indexOf(found)
                                 == 0) {
-                    notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
+                    notifier.reportHold(found);
                 }
                 tryUnlessRefused("rewrite the note of " + copy.fileName(), cancel, watched -> {
                     storage.writeMetadata(completed, watched);

@@ -7,10 +7,12 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.KeyChange;
@@ -73,12 +75,22 @@ final class PointInTimeRestorer {
             ChangeLogReading reading, SnapshotProvider.Ready plain, Consumer<String> progress) {
         try {
             return reading.run(catalog -> {
-                var latest = toState(catalog).findLatestSpan(index.catalog(), index.lineage());
-                var stretch = catalog.stretches().stream()
-                        .filter(one -> latest.isPresent() && one.toSpan(false).equals(latest))
-                        .findFirst();
-                return stretch.isEmpty()
-                        ? new SnapshotProvider.Ready(withProblems(plain.remarks(), reading))
+                var seen = index.withoutObservation().with(index.scheduleState().with(toState(catalog)));
+                var question = LatestRestoreGuard.findRefusal(seen, Optional.empty());
+                if (question.isPresent()) {
+                    return new SnapshotProvider.Failed(question.get());
+                }
+                var best = RestoreChoice.of(seen).map(RestoreChoice::best);
+                var span = best.flatMap(one -> seen.schedule()
+                        .changeLog()
+                        .findSpanOf(one.snapshot())
+                        .filter(own -> own.last().revision() == one.revision()));
+                var stretch =
+                        findStretches(catalog, span.stream().toList()).stream().findFirst();
+                return stretch.isEmpty() || seen.catalog().latest().isEmpty()
+                        ? new SnapshotProvider.Ready(
+                                withProblems(plain.remarks(), reading),
+                                seen.snapshot().map(Snapshot::fileName))
                         : replay(
                                 reading,
                                 catalog,
@@ -90,7 +102,7 @@ final class PointInTimeRestorer {
                     + IoErrorText.describe(e) + ". If you can fix that, ask again to lose less.";
             return new SnapshotProvider.Ready(
                     Stream.concat(Stream.of(warning), plain.remarks().stream()).toList(),
-                    index.catalog().latestOnDisk().map(Snapshot::fileName));
+                    index.withoutObservation().snapshot().map(Snapshot::fileName));
         }
     }
 
@@ -122,15 +134,22 @@ final class PointInTimeRestorer {
     }
 
     /// A time after the very end of the log means that end, as when the cluster has been down since.
-    private static List<ChangeLogCatalog.Stretch> findStretches(ChangeLogCatalog catalog, RestorePoint point) {
-        var all = catalog.stretches();
-        return all.stream()
-                .filter(one -> one.toSpan(false)
-                        .filter(span -> span.contains(point)
-                                || (point instanceof RestorePoint.AtTime(var time)
-                                        && one.equals(all.getLast())
-                                        && time.isAfter(span.last().at())))
-                        .isPresent())
+    private List<ChangeLogCatalog.Stretch> findStretches(ChangeLogCatalog catalog, RestorePoint point) {
+        var beyondEnd = catalog.stretches().reversed().stream()
+                .limit(1)
+                .flatMap(one -> one.toSpan(false).stream())
+                .filter(span -> point instanceof RestorePoint.AtTime(var time)
+                        && time.isAfter(span.last().at()));
+        return findStretches(
+                catalog,
+                Stream.concat(toState(catalog).findSpansMeantBy(point).stream(), beyondEnd)
+                        .toList());
+    }
+
+    private static List<ChangeLogCatalog.Stretch> findStretches(
+            ChangeLogCatalog catalog, List<ChangeLogState.Span> spans) {
+        return catalog.stretches().stream()
+                .filter(one -> one.toSpan(false).filter(spans::contains).isPresent())
                 .toList();
     }
 
@@ -171,14 +190,20 @@ final class PointInTimeRestorer {
                                 .collect(Collectors.joining()),
                 state.spans().isEmpty()
                         ? "Name one of the snapshots that `snapshots` lists."
-                        : String.join(" ", state.describeSpans()) + " Ask again with one of these, or with `latest`.");
+                        : String.join(" ", state.describeSpans()) + " Ask again with one of these.");
     }
 
     private ChangeLogState toState(ChangeLogCatalog catalog) {
         var spans = catalog.stretches().stream()
                 .flatMap(one -> one.toSpan(false).stream())
                 .toList();
-        return new ChangeLogState(true, spans, log.listInterruptions(catalog), Map.of(), List.of(), Optional.empty());
+        return new ChangeLogState(
+                true,
+                spans,
+                log.listInterruptions(catalog),
+                Map.of(),
+                log.state().deletions(),
+                Optional.empty());
     }
 
     private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, RestorePoint point)
@@ -312,7 +337,8 @@ final class PointInTimeRestorer {
                         + " onto `" + base.fileName() + "`. I will post the plan afterwards.");
                 deleteUnused();
                 var origin = Provenance.by(Provenance.Maker.REPLAY)
-                        .from(target.stretch().timeline().cluster());
+                        .from(target.stretch().timeline().cluster())
+                        .with(new Provenance.History(false, Optional.empty(), Optional.of(base.at())));
                 var guarded = ChangeLogReplayTester.requireSpace(ports, base, changes, cancel);
                 var unknown = log.ports()
                         .replayer()

@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
@@ -39,7 +40,8 @@ final class ScheduledSnapshotTaker {
     Snapshot take(Cancellation cancel) throws IOException {
         cancel.throwIfCanceled();
         var check = new SnapshotSourceChooser(ports, clock, cancel);
-        var seen = check.observe(index.lineage());
+        var lineage = index.lineage();
+        var seen = check.observe(lineage);
         if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
             throw new IOException("etcd 2 has no snapshots");
         }
@@ -64,7 +66,11 @@ final class ScheduledSnapshotTaker {
         }
         var saved = save(endpoint, ports.cancelIfDiskLow(bytes, cancel));
         index.updateMetadata(
-                saved, noted -> index.withNextSequence(noted).scheduled(hash).withAgreement(chosen.agreement()));
+                saved,
+                noted -> index.withNextSequence(noted)
+                        .scheduled(hash)
+                        .withAgreement(chosen.agreement())
+                        .with(new Provenance.History(false, lineage.snapshots().settled(), Optional.empty())));
         failures = 0;
         notifier.reportAgreement(chosen);
         return saved;
@@ -80,9 +86,8 @@ final class ScheduledSnapshotTaker {
                 .filter(change -> ports.source().lacksChange(change, member.endpoint()));
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " is no longer in the cluster";
-            index.updateMetadata(last, noted -> noted.heldBecause(why));
-            notifier.tellRooms(
-                    notifier.text().snapshotHeld(last.with(last.provenance().heldBecause(why))));
+            index.updateMetadata(last, noted -> noted.heldBeforeBreak(why));
+            notifier.reportHold(last.with(last.provenance().heldBeforeBreak(why)));
         }
     }
 

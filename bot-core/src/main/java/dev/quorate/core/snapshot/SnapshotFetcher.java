@@ -68,7 +68,7 @@ final class SnapshotFetcher {
         try {
             index.listOffSite(calls, hasOwn ? SHORT_TIMEOUT : OffSiteCaller.CALL_TIMEOUT, cancel);
             var catalog = index.catalog();
-            var away = catalog.latest()
+            var away = catalog.bestToRestore()
                     .or(() -> catalog.all().stream().findFirst())
                     .filter(one -> !catalog.isOnDisk(one));
             if (away.isPresent()) {
@@ -114,7 +114,7 @@ final class SnapshotFetcher {
             var searched = ports.folder().path() + " or in " + storage.get().name();
             return refusal(
                     "There is no usable snapshot `" + name + "` in " + searched + ".",
-                    describeNewestCopies() + " Ask again with one of these names, or with `latest`.");
+                    describeNewestCopies() + " Ask again with one of these names.");
         }
         return READY;
     }

@@ -1,5 +1,7 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Proof;
@@ -41,6 +43,8 @@ final class SnapshotIndex {
     private volatile List<OffSiteStorage.ListedCopy> listed = List.of();
     private volatile Optional<SnapshotScheduleState.OffSiteListing> offSite = Optional.empty();
 
+    private volatile ChangeLogState changeLog = ChangeLogState.OFF;
+
     /// Holds for one version of a copy.
     private record Damage(String version, Proof proof) {}
 
@@ -73,7 +77,18 @@ final class SnapshotIndex {
     }
 
     SnapshotScheduleState scheduleState() {
-        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
+        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get(), changeLog);
+    }
+
+    void publish(ChangeLogState state) {
+        changeLog = state;
+    }
+
+    /// All that is known without asking the cluster.
+    ClusterState withoutObservation() {
+        return new ClusterState(ports.cluster(), clock.now(), List.of(), List.of(), files())
+                .with(lineage())
+                .with(scheduleState());
     }
 
     void setFault(Fault fault, Optional<String> why) {
@@ -81,7 +96,7 @@ final class SnapshotIndex {
     }
 
     SnapshotCatalog catalog() {
-        return new SnapshotCatalog(files(), offSite, lineage(), clock.now());
+        return withoutObservation().catalog();
     }
 
     /// For what must also work while the audit record cannot be read.

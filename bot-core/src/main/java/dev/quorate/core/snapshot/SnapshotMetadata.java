@@ -73,6 +73,9 @@ public final class SnapshotMetadata {
     private void setOrigin(Provenance known) {
         set("maker", known.maker());
         set("purpose", known.purpose());
+        set("history.precedes-break", known.history().precedesBreak());
+        known.history().settled().ifPresent(at -> set("history.settled", at));
+        known.history().baseAt().ifPresent(at -> set("history.base", at));
         known.cluster().ifPresent(id -> set("cluster", id.hex()));
         known.sequence().ifPresent(sequence -> {
             set("series", sequence.series());
@@ -196,7 +199,11 @@ public final class SnapshotMetadata {
                         .map(voters -> new MemberAgreement(
                                 Integer.parseInt(properties.getProperty("voters.agreeing", "")),
                                 Integer.parseInt(voters),
-                                differing)));
+                                differing)),
+                new Provenance.History(
+                        Boolean.parseBoolean(properties.getProperty("history.precedes-break")),
+                        readText("history.settled").map(_ -> readTime("history.settled")),
+                        readText("history.base").map(_ -> readTime("history.base"))));
     }
 
     private Optional<String> readText(String key) {

@@ -120,7 +120,11 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                                 ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
                                         + ". I will then stop recommending the old snapshot."
                                 : "If you restored or emptied the cluster on purpose, no action is needed."),
-                suggestQuestion(snapshot.provenance().keysLost().isPresent() ? "snapshots" : "diagnose"));
+                suggestQuestion(
+                        snapshot.provenance().keysLost().isPresent()
+                                        || snapshot.provenance().history().precedesBreak()
+                                ? "snapshots"
+                                : "diagnose"));
     }
 
     private String describeNewest() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
@@ -93,6 +94,14 @@ final class SnapshotNotifier {
             case RESTORE_TEST -> "DRILL";
             case FOLDER -> "FOLDER";
         };
+    }
+
+    /// The watch reports a stored break, and what people have settled is no loss any more.
+    void reportHold(Snapshot held) {
+        var isReported = isWatched && index.lineage().continuity().openBreak().isPresent();
+        if (!isReported && !index.catalog().isSettled(held)) {
+            tellOnce("held " + held.fileName(), text.snapshotHeld(held));
+        }
     }
 
     void reportAgreement(SnapshotSourceChooser.Candidate source) {

@@ -1,7 +1,6 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
-import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
@@ -251,10 +250,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     @Override
     public SnapshotScheduleState scheduleState(ClusterName cluster) {
-        var found = Objects.requireNonNull(clusters.get(cluster));
-        return found.known()
-                .scheduleState()
-                .with(found.changeLog().map(ChangeLogJob::state).orElse(ChangeLogState.OFF));
+        return Objects.requireNonNull(clusters.get(cluster)).known().scheduleState();
     }
 
     @Override

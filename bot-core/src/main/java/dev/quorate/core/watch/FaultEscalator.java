@@ -250,7 +250,11 @@ final class FaultEscalator {
             // After a start, the bot's network can be judged only once many clusters were polled.
             var wait = topic.equals(IncidentTopic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (round.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
-                notifier.postEnd(posted.get().endedAt(first.at()), explainer.describeState(topic));
+                notifier.postEnd(
+                        posted.get().endedAt(first.at()),
+                        explainer.describeState(topic),
+                        other -> round.faults().containsKey(other)
+                                || !round.judged().test(other));
             } else if (topic.equals(IncidentTopic.MEMBERS)) {
                 notifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
             }

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -176,10 +177,14 @@ final class IncidentNotifier {
         incidents.recorder().flush();
     }
 
-    void postEnd(PostedNotice message, String state) {
+    /// `lasts` is false for the topics that are about to end too.
+    void postEnd(PostedNotice message, String state, Predicate<IncidentTopic> lasts) {
+        var isLast = postedNotices().values().stream()
+                .noneMatch(
+                        other -> other.isOpen() && !other.topic().equals(message.topic()) && lasts.test(other.topic()));
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
-        var report = IncidentText.reportEnded(message, state, incident.filter(_ -> hasStore));
+        var report = IncidentText.reportEnded(message, state, isLast, incident.filter(_ -> hasStore));
         postToRooms(message, Notice.Incident.Stage.OVER, report, false);
         save(message);
         incidents.recorder().flush();

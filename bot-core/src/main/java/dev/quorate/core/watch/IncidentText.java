@@ -124,11 +124,12 @@ final class IncidentText {
                 .offering(List.of("diagnose"));
     }
 
-    static Report reportEnded(PostedNotice message, String state, Optional<Incident> incident) {
+    static Report reportEnded(PostedNotice message, String state, boolean isLast, Optional<Incident> incident) {
         var span =
                 Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
         var rows = new ArrayList<>(List.of(
-                Report.Row.headline("Resolved. " + state),
+                Report.Row.headline(
+                        (isLast ? "Resolved. " : "This problem is over, but another is still open. ") + state),
                 Report.Row.text((message.times() > 1
                                 ? "The problem occurred " + message.times() + " times from "
                                 : "The problem lasted from ")

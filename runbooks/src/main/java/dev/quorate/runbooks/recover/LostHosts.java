@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -42,11 +44,18 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
         var leaveOut = gone.size() == 1
                 ? "If it is off and stays off, restore without it."
                 : "If they are off and stay off, restore without them.";
-        // In the words of the request, so that the advisor knows its own advice and does not repeat it.
+        // As `diagnose` says it, so that the advisor knows its own advice and does not repeat it.
         var word = ask.word("SNAPSHOT");
-        var asked = word.equalsIgnoreCase("latest")
-                ? BotCommand.RESTORE_LATEST
-                : new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, word, "");
+        var asked = RestoreChoice.of(cluster.seen())
+                .map(RestoreChoice::best)
+                .filter(best -> word.equalsIgnoreCase("latest")
+                        || cluster.seen()
+                                .catalog()
+                                .findByName(word)
+                                .filter(file -> file.isReplayed() && file.revision() == best.revision())
+                                .isPresent())
+                .map(RestoreReach::command)
+                .orElseGet(() -> new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, word, ""));
         return refusals.refuseIf(
                 !declaredLost().containsAll(gone),
                 RefusalCode.HOST_UNREACHABLE,

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
@@ -218,11 +219,13 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
+        var restore =
+                RestoreChoice.of(cluster.seen()).map(choice -> choice.best().command());
         return cluster.unreachedHosts().isEmpty()
                 ? Remedy.ofCommand(
                         "No other host has any data either, so only a snapshot is left."
                                 + " Writes since that snapshot will be lost.",
-                        BotCommand.RESTORE_LATEST)
+                        restore.orElse(BotCommand.DIAGNOSE))
                 : Remedy.byHand("No host that I can reach has any data. Bring the others back if you can: they"
                         + " may have the only data that is left. Otherwise ask `restore cluster`, which"
                         + " restores a snapshot and loses all writes since then.");

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -77,6 +78,12 @@ public final class RestoreCluster extends BuiltInRunbook {
                     .<Planned>map(point -> refuseUnknownMoment(seen, point, refusals))
                     .orElseGet(() -> refuseUnknownSnapshot(seen, word, refusals));
         }
+        if (word.equalsIgnoreCase("latest")) {
+            var question = LatestRestoreGuard.findRefusal(seen, standIn.isPresent() ? Optional.empty() : snapshot);
+            if (question.isPresent()) {
+                return question.get();
+            }
+        }
         var moment = standIn.or(() -> RestoredMoment.ofReplayed(snapshot.get(), seen));
         return cluster.planCleanup(ask)
                 .orElseGet(() -> planOnCleanHosts(ask, cluster, refusals, snapshot.get(), moment));
@@ -136,7 +143,6 @@ public final class RestoreCluster extends BuiltInRunbook {
                                 + " `snapshots/" + seen.name()
                                 + "/` in my store's folder, and ask again with its name. But first ask `diagnose`: a"
                                 + " member may still have its data."
-                        : "The newest are " + String.join(", ", known) + ". Ask again with one of these names"
-                                + (seen.snapshot().isPresent() ? ", or with `latest`." : "."));
+                        : "The newest are " + String.join(", ", known) + ". Ask again with one of these names.");
     }
 }

@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Span;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Remark;
@@ -30,10 +32,7 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
             return Optional.empty();
         }
         var point = new RestorePoint.AtRevision(file.revision());
-        var span = seen.schedule().changeLog().findSpansWith(point).stream()
-                .filter(one -> file.provenance().cluster().stream().allMatch(one.cluster()::equals)
-                        && !file.at().isBefore(one.first().at()))
-                .findFirst();
+        var span = seen.schedule().changeLog().findSpanOf(file);
         return Optional.of(new RestoredMoment(seen, file, point, Optional.of(file.at()), span));
     }
 
@@ -41,14 +40,15 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
     static Optional<RestoredMoment> ofWord(String word, ClusterState seen) {
         var log = seen.schedule().changeLog();
         if (word.equalsIgnoreCase("latest")) {
-            return log.findLatestSpan(seen.catalog(), seen.lineage())
-                    .filter(span ->
-                            span.last().revision() > span.snapshots().getFirst().revision())
-                    .map(span -> standIn(new RestorePoint.AtRevision(span.last().revision()), span, seen));
+            return RestoreChoice.of(seen)
+                    .map(RestoreChoice::best)
+                    .filter(RestoreReach::usesLog)
+                    .flatMap(best -> log.findSpanOf(best.snapshot())
+                            .map(span -> standIn(new RestorePoint.AtRevision(best.revision()), span, seen)));
         }
         return RestorePoint.parse(word, seen.at())
-                .flatMap(
-                        point -> log.findSpansWith(point).stream().findFirst().map(span -> standIn(point, span, seen)));
+                .flatMap(point ->
+                        log.findSpansMeantBy(point).stream().findFirst().map(span -> standIn(point, span, seen)));
     }
 
     private static RestoredMoment standIn(RestorePoint point, Span span, ClusterState seen) {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberAgreement;
@@ -25,6 +26,12 @@ import java.util.Optional;
 ///
 /// - `moment`: set if the data comes from the change log
 record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredMoment> moment) {
+    private static final Remark LOSS_STAYS_OPEN = Remark.of(
+            Remark.Kind.LOSS_STAYS_OPEN,
+            "As far as I can tell, this does not bring back the data that the cluster has lost. I will report that"
+                    + " loss until the data is restored, or until "
+                    + BotCommand.ACCEPT_DATA_LOSS + " is approved.");
+
     Remarks remarks() {
         var doubts = new Remarks.Builder();
         snapshot.proof()
@@ -49,7 +56,35 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
             suggestChangeLog().ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         }
         doubts.addAll(warnOfAlternatives(catalog, loss));
+        if (seen.lineage()
+                .continuity()
+                .openBreak()
+                .filter(open -> !bringsBack(open))
+                .isPresent()) {
+            doubts.add(LOSS_STAYS_OPEN);
+        }
+        snapshot.describeUsers().ifPresent(words -> doubts.add(Remark.Kind.WARNING, words));
         return doubts.build();
+    }
+
+    /// A file that cannot be placed, such as another tool's, must be older than the loss or go beyond the present data.
+    private boolean bringsBack(HistoryBreak open) {
+        var present = seen.health() instanceof ClusterHealth.Clear health
+                ? health.revision()
+                : open.found().revision();
+        return switch (restoredData().timeline()) {
+            case LOST -> true;
+            case CURRENT -> false;
+            case UNKNOWN ->
+                restoredRevision() > Math.max(1, open.fork().lastShared())
+                        && (!snapshot.at().isAfter(open.fork().notBefore())
+                                || restoredRevision() > present
+                                || findSpan()
+                                        .filter(span -> span.first()
+                                                .at()
+                                                .isBefore(open.fork().notBefore()))
+                                        .isPresent());
+        };
     }
 
     Copy restoredData() {
@@ -111,7 +146,13 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
 
     /// Warns of each copy outside the members that has newer data than the one that a plan keeps.
     static Remarks warnOfNewerCopies(ClusterState seen, Copy kept) {
-        return toRemarks(new KeptCopies(seen).warnings(kept));
+        var remarks = new Remarks.Builder();
+        remarks.addAll(toRemarks(new KeptCopies(seen).warnings(kept)));
+        if (kept.timeline() == Copy.Timeline.CURRENT
+                && seen.catalog().findOfLostHistory().isPresent()) {
+            remarks.add(LOSS_STAYS_OPEN);
+        }
+        return remarks.build();
     }
 
     private static Remarks toRemarks(List<String> warnings) {

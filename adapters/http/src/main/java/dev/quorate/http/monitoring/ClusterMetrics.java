@@ -155,7 +155,7 @@ final class ClusterMetrics {
                         .map(span -> span.last().at()));
         addClusterGauge(
                 "quorate_latest_snapshot_keys",
-                "The keys in the snapshot that `latest` means. Absent until they are counted.",
+                "The keys in the newest usable snapshot. Absent until they are counted.",
                 (cluster, to) -> cluster.catalog()
                         .flatMap(SnapshotCatalog::latest)
                         .flatMap(Snapshot::keyCount)

@@ -54,15 +54,15 @@ public final class ChangeLogDetector implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "Some moments cannot be restored.",
-            "etcd compacted changes while the bot was away, or a file of the log is damaged.",
+            "etcd compacted changes while the bot was away, they were too many to fetch, or a file is damaged.",
             "A new snapshot starts the log again.");
     static final Code BREAK = new Code(
             "change-log-break",
             Layer.CLUSTER,
-            Severity.WARNING,
+            Severity.NOTE,
             "The change log ends, because the cluster has left the logged history.",
             "The cluster lost its data, or somebody rolled it back.",
-            "Restore the lost data. If the present data is right, `save snapshot`.");
+            "A new snapshot starts the log again. Lost data has a finding of its own.");
     static final Code MISMATCH = new Code(
             "change-log-mismatch",
             Layer.CLUSTER,
@@ -139,7 +139,8 @@ public final class ChangeLogDetector implements Detector {
                 + Utc.day(one.before().at()) + ")";
         var finding = switch (one.cause()) {
             case GAP ->
-                GAP.inCluster(name + " has a gap after " + end + ": etcd compacted changes before I received them.");
+                GAP.inCluster(name + " has a gap after " + end
+                        + ": etcd had compacted the next changes, or sending them would have slowed it down.");
             case DAMAGE ->
                 GAP.inCluster(name + " has a gap after " + end + ": one of its files is damaged or missing.");
             case BREAK -> BREAK.inCluster(name + " ends at " + end + ": the cluster no longer has that history.");
@@ -158,12 +159,10 @@ public final class ChangeLogDetector implements Detector {
             return finding.as(Severity.NOTE)
                     .meaning("Moments between then and the next snapshot cannot be restored. Later ones can.");
         }
-        return finding.meaning("Later moments cannot be restored until there is a new snapshot.")
-                .curedBy(new Cure.Command(
-                        one.cause() == Cause.BREAK
-                                ? "Only if the data that the cluster has now is the right data, take a snapshot. It"
-                                        + " becomes `latest`."
-                                : "If my next snapshot does not come soon, take one:",
-                        BotCommand.SAVE_SNAPSHOT));
+        var open = finding.meaning("Later moments cannot be restored until there is a new snapshot.");
+        return one.cause() == Cause.BREAK
+                ? open
+                : open.curedBy(new Cure.Command(
+                        "If my next snapshot does not come soon, take one:", BotCommand.SAVE_SNAPSHOT));
     }
 }

@@ -32,8 +32,8 @@ record LostDataFinding(Copies copies, Sighting then) {
         }
         var ending = openBreak().isEmpty()
                 ? ""
-                : " I report this loss until the cluster is recovered or restored, or until "
-                        + BotCommand.ACCEPT_DATA_LOSS + " is approved.";
+                : " I report this loss until the data is recovered or restored, or until " + BotCommand.ACCEPT_DATA_LOSS
+                        + " is approved.";
         return finding.meaning(describeIds() + describeCopies() + ending).curedBy(adviseRecovery());
     }
 
@@ -146,7 +146,7 @@ record LostDataFinding(Copies copies, Sighting then) {
                                 : snapshot.fileName() + ". It lacks the writes after revision " + snapshot.revision())
                         + ". What clients have written since the loss will no longer be in the cluster, but is"
                         + " kept in a backup on the hosts.",
-                new RebuildSource(seen()).restoreCommand(snapshot));
+                new RebuildSource(seen()).restoreCommand(reach));
     }
 
     /// To accept the loss is never the advice while a member has the data.

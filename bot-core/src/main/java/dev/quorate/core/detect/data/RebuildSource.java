@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import java.util.List;
 import java.util.Optional;
@@ -67,25 +67,20 @@ public record RebuildSource(ClusterState seen) {
                 && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
     }
 
-    /// Returns the snapshot to restore: the furthest one, if it has more than every host.
-    public Optional<Snapshot> findBetterSnapshot(Optional<Address> survivor) {
+    /// Returns the best restore, if it has more than every host.
+    public Optional<RestoreReach> findBetterRestore(Optional<Address> survivor) {
         return survivor.isEmpty()
-                ? seen.catalog().bestToRestore()
+                ? RestoreChoice.of(seen).map(RestoreChoice::best)
                 : survivor.flatMap(host -> Copy.on(host, seen))
                         .flatMap(copy -> new KeptCopies(seen)
-                                .snapshotsAheadOf(copy).stream().findFirst());
+                                .restoresAheadOf(copy).stream().findFirst());
     }
 
     public BotCommand recoverCommand(Address survivor) {
         return BotCommand.recover(survivor).losing(unreachableHosts());
     }
 
-    public BotCommand restoreCommand(Snapshot snapshot) {
-        var catalog = seen.catalog();
-        var reach = RestoreReach.of(snapshot, seen);
-        var isLatest = !reach.usesLog()
-                && !reach.endsAtDeletion()
-                && catalog.latest().filter(catalog::isOnDisk).equals(Optional.of(snapshot));
-        return (isLatest ? BotCommand.RESTORE_LATEST : reach.command()).losing(unreachableHosts());
+    public BotCommand restoreCommand(RestoreReach reach) {
+        return reach.command().losing(unreachableHosts());
     }
 }

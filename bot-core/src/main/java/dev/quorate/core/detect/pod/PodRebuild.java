@@ -56,8 +56,9 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         }
         var warnings = new ArrayList<>(List.of("Writes that never reached " + name + " will be lost. So will the last"
                 + " writes before the failure, if " + name + " had not yet learned that they were committed."));
-        source.findBetterSnapshot(Optional.of(address))
-                .ifPresent(better -> warnings.add("The snapshot " + better.fileName() + " has newer data."));
+        source.findBetterRestore(Optional.of(address))
+                .ifPresent(better ->
+                        warnings.add("The snapshot " + better.snapshot().fileName() + " has newer data."));
         return findObstacle(unknown, BotCommand.recover(address))
                 .orElseGet(() -> warn(new RecoveryScript(survivor, others).toCure(), warnings, unknown));
     }
@@ -94,6 +95,7 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
             words.add("Another tool made it, so I cannot tell whether it belongs to " + seen.name() + ".");
         }
         snapshot.login().describe().ifPresent(words::add);
+        snapshot.describeUsers().ifPresent(words::add);
         var intact = list(pod -> canRun(pod) && !hasLostData(pod));
         if (seen.health() instanceof ClusterHealth.Clear) {
             words.add("The cluster serves clients now, and the restore stops it.");

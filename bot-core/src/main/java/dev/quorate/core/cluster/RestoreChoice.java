@@ -1,0 +1,68 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// Which restore has the most data. Advice, `latest` and `snapshots` all ask here.
+///
+/// - `best`: the newest data, or the last from before a loss that is still open
+/// - `afterLoss`: the newest data, if that is from after such a loss
+/// - `isInDoubt`: only a person can choose between the two, because the loss may have been intended, or the cluster
+///   has gone far since
+public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss, boolean isInDoubt) {
+
+    /// After this time, what clients have written since a loss may matter more than what was lost.
+    private static final Duration MAX_CERTAIN_AGE = Duration.ofDays(1);
+
+    /// Empty if there is nothing to restore.
+    public static Optional<RestoreChoice> of(ClusterState seen) {
+        var catalog = seen.catalog();
+        var newest = catalog.latest()
+                .map(one -> seen.schedule()
+                        .changeLog()
+                        .findLatestSpan(catalog, seen.lineage())
+                        .map(span -> RestoreReach.toEndOf(span, one, seen))
+                        .orElseGet(() -> RestoreReach.withoutLog(one)));
+        return catalog.bestToRestore().map(snapshot -> {
+            var best = findBest(snapshot, newest.filter(one -> one.snapshot().equals(snapshot)), seen);
+            var afterLoss = newest.filter(one -> !one.command().equals(best.command()));
+            return new RestoreChoice(
+                    best,
+                    afterLoss,
+                    afterLoss
+                            .filter(other -> !isClearlyBetter(best, other, seen))
+                            .isPresent());
+        });
+    }
+
+    /// `newest` is present if the snapshots show no loss. The cluster itself may still show one.
+    private static RestoreReach findBest(Snapshot snapshot, Optional<RestoreReach> newest, ClusterState seen) {
+        if (newest.isEmpty()) {
+            return RestoreReach.of(snapshot, seen);
+        }
+        return KeyLoss.in(seen)
+                .filter(KeyLoss::isNews)
+                .flatMap(RestoreReach::before)
+                .orElseGet(() -> newest.get().usesLog() ? RestoreReach.of(snapshot, seen) : newest.get());
+    }
+
+    private static boolean isClearlyBetter(RestoreReach best, RestoreReach other, ClusterState seen) {
+        return best.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST
+                && best.revision() > other.revision()
+                && !best.endsAtDeletion()
+                && best.snapshot().provenance().keysLost().isEmpty()
+                && seen.lineage()
+                        .continuity()
+                        .openBreak()
+                        .filter(open -> open.found().at().plus(MAX_CERTAIN_AGE).isAfter(seen.at()))
+                        .isPresent();
+    }
+
+    /// Returns the sentences that tell the two restores apart. There must be two.
+    public String describeLoss() {
+        var newest = afterLoss.orElseThrow();
+        return "My newest data, " + newest.describe() + ", is from after a loss: "
+                + best.snapshot().provenance().held().orElse("most keys were deleted")
+                + ". The last data from before it is " + best.describe() + ".";
+    }
+}

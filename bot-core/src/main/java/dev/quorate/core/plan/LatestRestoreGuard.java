@@ -1,0 +1,37 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.Snapshot;
+import java.util.Optional;
+
+/// Keeps `restore cluster from latest` from guessing on which side of a loss the right data is.
+public final class LatestRestoreGuard {
+
+    private LatestRestoreGuard() {}
+
+    /// Asks in case of doubt, and also if the file that was prepared for `latest` is not from the better side.
+    public static Optional<Refusal> findRefusal(ClusterState seen, Optional<Snapshot> prepared) {
+        var choice = RestoreChoice.of(seen)
+                .filter(one -> one.afterLoss().isPresent())
+                .orElse(null);
+        if (choice == null
+                || (!choice.isInDoubt()
+                        && prepared.stream()
+                                .allMatch(
+                                        file -> file.revision() == choice.best().revision()))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refusal(
+                RefusalCode.AMBIGUOUS,
+                "I did not plan to restore " + seen.name() + ", because `latest` could mean two things.",
+                choice.describeLoss() + " Which do you want?",
+                Remedy.ofCommand(
+                                "This brings the lost data back, and loses all writes since.",
+                                choice.best().command())
+                        .orCommand(
+                                "If the loss was intended, restore the newest data.",
+                                choice.afterLoss().orElseThrow().command())));
+    }
+}
