@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,11 +64,13 @@ public final class ChangeRecorder {
     private volatile Progress progress;
 
     /// - `isExpected`: whether a timeline may begin for a cluster with this id
+    /// - `lacksSnapshotOf`: whether a member lacks the last write of a snapshot that was taken in this timeline
     /// - `spaceGuard`: throws unless there is room for one more file of `fileBytes`
     public record Surroundings(
             List<Url> endpoints,
             WatchOpener etcd,
             Predicate<ClusterId> isExpected,
+            BiPredicate<Url, LogTimeline> lacksSnapshotOf,
             long fileBytes,
             Cancellation spaceGuard) {}
 
@@ -248,6 +251,7 @@ public final class ChangeRecorder {
         var witness = tail.get().witness();
         if (!watch.cluster().equals(end.timeline().cluster())
                 || watch.revision() < end.last()
+                || (witness.isEmpty() && surroundings.lacksSnapshotOf().test(endpoint, end.timeline()))
                 || (witness.isPresent() && watch.compareWith(witness.get()) == Shared.NO)) {
             return Optional.of(LogTimeline.StartReason.BREAK);
         }

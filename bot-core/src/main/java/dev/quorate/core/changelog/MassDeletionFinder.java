@@ -36,6 +36,8 @@ public final class MassDeletionFinder {
     private final List<Found> ended = new ArrayList<>();
     private Optional<Fall> current = Optional.empty();
     private long fallInRevision;
+    private long netFall;
+    private long firstShortRevision = Long.MAX_VALUE;
     private ByteBuffer deletedKey = ByteBuffer.allocate(0);
 
     private static final class Fall {
@@ -74,7 +76,8 @@ public final class MassDeletionFinder {
         }
     }
 
-    /// Returns the largest deletions up to the revision `last`, without the keys that have a lease.
+    /// Returns the largest deletions up to the revision `last`, without the keys that have a lease. One that only
+    /// took the number of keys back to where it began, as when a queue drains, is left out.
     public static List<ChangeLogState.Deletion> findUnleased(
             ChangeLogReader changes, long last, LeasedKeys leased, ClusterId cluster) throws IOException {
         var finder = new MassDeletionFinder();
@@ -89,6 +92,7 @@ public final class MassDeletionFinder {
             finder.endChange(change, next.get().at());
         }
         return finder.listLargest().stream()
+                .filter(one -> one.last() >= finder.firstShortRevision)
                 .map(one -> new ChangeLogState.Deletion(cluster, one.before(), one.last(), one.keys(), one.at()))
                 .toList();
     }
@@ -112,6 +116,10 @@ public final class MassDeletionFinder {
             return;
         }
         var step = fallInRevision;
+        netFall += step;
+        if (netFall >= MIN_KEYS) {
+            firstShortRevision = Math.min(firstShortRevision, change.revision());
+        }
         fallInRevision = 0;
         if (current.isPresent() && current.get().endsBefore(step, at)) {
             var largest = listLargest();

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,14 @@ public record ChangeLogState(
             };
         }
 
+        /// People type this time, so it is rounded into the span.
+        private String describeStart() {
+            var second = first.at().plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS);
+            return isGrowing || !second.isAfter(last.at())
+                    ? Utc.day(second)
+                    : first.at().toString();
+        }
+
         public boolean contains(Deletion deletion) {
             return cluster.equals(deletion.cluster())
                     && contains(new RestorePoint.AtRevision(deletion.before()))
@@ -67,6 +76,7 @@ public record ChangeLogState(
                     ? snapshot.provenance().cluster().equals(Optional.of(cluster))
                             && contains(new RestorePoint.AtRevision(snapshot.revision()))
                             && !snapshot.at().isBefore(first.at())
+                            && (isGrowing || !snapshot.at().isAfter(last.at().plusSeconds(1)))
                     : snapshots.stream().anyMatch(one -> one.fileName().equals(snapshot.fileName()));
         }
 
@@ -152,7 +162,7 @@ public record ChangeLogState(
                         && ((span.last().revision() == revision && !span.equals(spans.getLast()))
                                 || deletionsIn(span).anyMatch(one -> one.before() == revision)))
                 .toList();
-        return advised.isEmpty() ? all : advised;
+        return advised.isEmpty() ? all : List.of(advised.getLast());
     }
 
     Stream<Deletion> deletionsIn(Span span) {
@@ -203,14 +213,14 @@ public record ChangeLogState(
         var sentences = new ArrayList<String>();
         for (var span : spans.reversed().subList(0, Math.min(MAX_DESCRIBED, spans.size()))) {
             sentences.add((sentences.isEmpty() ? "The change log can restore any moment from " : "Also from ")
-                    + Utc.day(span.first().at()) + " to "
+                    + span.describeStart() + " to "
                     + (span.isGrowing() ? "now" : Utc.day(span.last().at()))
                     + " (revisions " + span.first().revision() + " to "
                     + span.last().revision() + ").");
         }
         if (spans.size() > MAX_DESCRIBED) {
             sentences.add("It has " + Amounts.count(spans.size() - MAX_DESCRIBED, "older span") + ", back to "
-                    + Utc.day(spans.getFirst().first().at()) + ".");
+                    + spans.getFirst().describeStart() + ".");
         }
         return sentences;
     }

@@ -25,11 +25,21 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
 
     /// Whether most keys are gone, and most of the permanent ones, however slowly.
     boolean isMostlyGoneAt(KeyCount later) {
-        return isHalvedAt(later) && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
+        return (isHalvedAt(later) || withoutLeased().isHalvedAt(later.withoutLeased()))
+                && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
     }
 
     /// Like `isLostAt`, and also true if the keys went with their namespace, which may have been a mistake.
     public boolean isMassDeletedAt(KeyCount later) {
+        return fellSteeplyTo(later) || (unleased.isPresent() && withoutLeased().fellSteeplyTo(later.withoutLeased()));
+    }
+
+    /// Workers that register again must not hide that the other keys are gone.
+    private KeyCount withoutLeased() {
+        return new KeyCount(revision, unleased.orElse(keys));
+    }
+
+    private boolean fellSteeplyTo(KeyCount later) {
         return isHalvedAt(later)
                 && (fellInBulkTo(later) || later.keys <= keys / 10)
                 && 2 * later.unleased.orElse(later.keys) < unleased.orElse(keys);

@@ -70,6 +70,26 @@ public record KeyLoss(
                         .map(Past.Deletion::fall));
     }
 
+    /// For a cluster that cannot be asked: returns the last snapshot from before a deletion that the watch was
+    /// reporting.
+    static Optional<Snapshot> findBeforeReportedDeletion(ClusterId cluster, ClusterState seen) {
+        var reported = findRecordedDeletion(seen, cluster)
+                .filter(then ->
+                        then.fall().isInBulk() && then.at().plus(MAX_NEWS_AGE).isAfter(seen.at()))
+                .filter(then -> seen.lineage()
+                        .snapshots()
+                        .settled()
+                        .filter(then.at()::isBefore)
+                        .isEmpty())
+                .map(Past.Deletion::fall);
+        return reported.flatMap(fall -> seen.catalog()
+                .undamaged()
+                .filter(one -> !one.isReplayed() && one.provenance().cluster().equals(Optional.of(cluster)))
+                .takeWhile(one -> one.revision() < fall.after().revision() || !wasRequested(one.provenance()))
+                .filter(one -> one.revision() <= fall.before().revision())
+                .findFirst());
+    }
+
     private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterId cluster) {
         return seen.exam()
                 .past()

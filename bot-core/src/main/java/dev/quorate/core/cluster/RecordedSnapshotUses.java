@@ -10,7 +10,7 @@ import java.util.Optional;
 /// - `restored`: the snapshot of the last restore
 /// - `lossAccepted`: when people last gave up lost data, and with it what only the earlier snapshots have
 /// - `settled`: when people last chose the data to go on with: by that acceptance, or by a recovery or a restore that
-///   left no loss open
+///   left no loss open. It is also set when the lost data comes back without a plan
 public record RecordedSnapshotUses(
         Map<String, Provenance.Purpose> saved,
         Optional<String> restored,

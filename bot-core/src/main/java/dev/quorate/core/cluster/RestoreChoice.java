@@ -40,10 +40,13 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
         if (newest.isEmpty()) {
             return RestoreReach.of(snapshot, seen);
         }
-        return KeyLoss.in(seen)
-                .filter(KeyLoss::isNews)
-                .flatMap(RestoreReach::before)
-                .orElseGet(() -> newest.get().usesLog() ? RestoreReach.of(snapshot, seen) : newest.get());
+        var beforeDeletion = seen.health() instanceof ClusterHealth.Clear
+                ? KeyLoss.in(seen).filter(KeyLoss::isNews).flatMap(RestoreReach::before)
+                : snapshot.provenance()
+                        .cluster()
+                        .flatMap(id -> KeyLoss.findBeforeReportedDeletion(id, seen))
+                        .map(one -> RestoreReach.of(one, seen));
+        return beforeDeletion.orElseGet(() -> newest.get().usesLog() ? RestoreReach.of(snapshot, seen) : newest.get());
     }
 
     private static boolean isClearlyBetter(RestoreReach best, RestoreReach other, ClusterState seen) {

@@ -23,6 +23,7 @@ public final class SnapshotCatalog {
     private static final Duration RECENT_LOSS_AGE = Duration.ofDays(7);
 
     private final Lineage lineage;
+    private final ChangeLogState log;
     private final Set<String> namesOnDisk = new HashSet<>();
     private final Map<String, Integer> positions = new HashMap<>();
     private final List<Snapshot> all;
@@ -65,6 +66,7 @@ public final class SnapshotCatalog {
             Lineage lineage,
             Instant now) {
         this.lineage = lineage;
+        this.log = log;
         files.forEach(file -> namesOnDisk.add(file.fileName()));
         var ordered = new SnapshotOrder(lineage, now)
                 .newestFirst(offSite.map(listed -> mergeWithOffSite(files, listed)).orElse(files).stream()
@@ -183,10 +185,9 @@ public final class SnapshotCatalog {
 
     /// New data can outgrow the lost data. Without the stored break, only the notes then tell of the loss.
     private Snapshot findBeforeUnsettledBreak(Snapshot one) {
-        if (Copy.of(one, lineage).timeline() == Copy.Timeline.LOST) {
-            return one;
-        }
-        return listHeldBefore(one)
+        return heldSnapshots.stream()
+                .filter(good ->
+                        positionOf(good) > positionOf(one) && !leadsToNoKeys(good) && !isOfTransientCluster(good))
                 .filter(good -> good.provenance().history().precedesBreak()
                         && !isSettled(good)
                         && !good.at().plus(RECENT_LOSS_AGE).isBefore(one.at()))
@@ -234,7 +235,7 @@ public final class SnapshotCatalog {
                         || (one.hasCorruptAlarm() && olderThan(one).anyMatch(older -> !older.hasCorruptAlarm())))) {
             return Optional.of(Flaw.BAD_DATA);
         }
-        if (isEmpty(one)) {
+        if (leadsToNoKeys(one)) {
             return Optional.of(Flaw.EMPTY);
         }
         return Optional.of(Flaw.OTHER_CLUSTER).filter(_ -> isOfAnotherCluster(one));
@@ -267,6 +268,14 @@ public final class SnapshotCatalog {
                 .cluster()
                 .flatMap(id -> lineage.current().filter(now -> lineage.supersedes(now, id)))
                 .isPresent();
+    }
+
+    /// The change log may have all that clients have written since an empty snapshot.
+    private boolean leadsToNoKeys(Snapshot one) {
+        return isEmpty(one)
+                && log.findSpanOf(one)
+                        .filter(span -> span.last().revision() > one.revision())
+                        .isEmpty();
     }
 
     private boolean isEmpty(Snapshot one) {
@@ -331,7 +340,7 @@ public final class SnapshotCatalog {
     }
 
     /// Whoever asks for a snapshot after a deletion says that it was meant, as `accept data loss` does.
-    private boolean isLossAccepted(Snapshot good) {
+    boolean isLossAccepted(Snapshot good) {
         var lost = good.provenance().keysLost();
         if (lineage.snapshots().isBeforeAcceptedLoss(good.at()) || (lost.isEmpty() && isSettled(good))) {
             return true;

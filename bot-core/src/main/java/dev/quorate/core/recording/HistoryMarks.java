@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,13 @@ final class HistoryMarks {
     /// An empty text closes the break.
     synchronized void saveBreak(ClusterName cluster, MarkText lost, MarkText mark) {
         try {
-            store.outbox().markDelivered(OWNER, List.of(), Map.of(breakKey(cluster), lost.text()));
+            var entries = new HashMap<>(Map.of(breakKey(cluster), lost.text()));
+            if (lost.text().isEmpty()) {
+                entries.put(
+                        returnKey(cluster),
+                        Long.toString(mark.toMark().sighting().at().toEpochMilli()));
+            }
+            store.outbox().markDelivered(OWNER, List.of(), entries);
             unwritten.remove(cluster);
             store.revisions().saveMark(cluster, mark.text());
         } catch (AuditRecord.StoreException e) {
@@ -75,6 +82,18 @@ final class HistoryMarks {
                 LOG.warn("the break in the history of {} is not stored yet: {}", cluster, e.getMessage());
             }
         }
+    }
+
+    /// When the lost history last came back by itself, as when the right disks were mounted again.
+    Optional<Instant> readReturn(ClusterName cluster) {
+        return store.outbox()
+                .metadata(OWNER, returnKey(cluster))
+                .filter(text -> text.matches("\\d{1,15}"))
+                .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)));
+    }
+
+    private static String returnKey(ClusterName cluster) {
+        return "return/" + cluster;
     }
 
     private static String breakKey(ClusterName cluster) {

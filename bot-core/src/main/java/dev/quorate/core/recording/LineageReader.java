@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ public final class LineageReader {
 
     /// Tells which ids belong to this cluster, by its audit record and its pinned id. Only reads.
     public Lineage read(Inventory cluster) {
-        return derive(readPastRuns(cluster.name()), cluster.id());
+        return derive(readPastRuns(cluster.name()), cluster.id(), Optional.empty());
     }
 
     /// Oldest first. An older run that cannot be read must not keep a cluster from being repaired.
@@ -64,7 +65,8 @@ public final class LineageReader {
         return past;
     }
 
-    static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned) {
+    /// `returned` is when lost data came back without a run.
+    static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned, Optional<Instant> returned) {
         var builder = new LineageBuilder();
         runs.forEach(builder::add);
         pinned.ifPresent(builder::switchIdFamily);
@@ -75,7 +77,11 @@ public final class LineageReader {
                 builder.heldDownHosts,
                 builder.setAsideIds,
                 new RecordedSnapshotUses(
-                        builder.savedSnapshots, builder.restoredSnapshot, builder.lossAccepted, builder.settled));
+                        builder.savedSnapshots,
+                        builder.restoredSnapshot,
+                        builder.lossAccepted,
+                        Stream.concat(builder.settled.stream(), returned.stream())
+                                .max(Instant::compareTo)));
     }
 
     private static final class LineageBuilder {

@@ -270,7 +270,7 @@ public final class RevisionTracker {
 
     private Memory recall(Inventory cluster) {
         var runs = lineages.readPastRuns(cluster.name());
-        var lineage = LineageReader.derive(runs, cluster.id());
+        var lineage = LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()));
         var replacement = findLast(runs, PastRun::replacesHistory);
         var stored = marks.readBreak(cluster.name());
         var lastBreak = stored.flatMap(MarkText::toLostHistory);

@@ -3,15 +3,18 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeRecorder;
+import dev.quorate.core.changelog.LogTimeline;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +72,20 @@ final class ChangeLogIndex {
                         source.endpoints(),
                         source::openChangeWatch,
                         id -> snapshots.lineage().accepts(id),
+                        this::lacksSnapshotOf,
                         fileBytes(),
                         this::requireSpace),
                 ports.folder(),
                 snapshots.clock());
+    }
+
+    private boolean lacksSnapshotOf(Url endpoint, LogTimeline timeline) {
+        return snapshots.files().stream()
+                .filter(one -> one.isScheduled() && !one.at().isBefore(timeline.startedAt()))
+                .min(Comparator.comparing(Snapshot::at))
+                .flatMap(snapshots.ports().folder()::lastChange)
+                .filter(last -> snapshots.ports().source().lacksChange(last, endpoint))
+                .isPresent();
     }
 
     SnapshotIndex snapshots() {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,12 @@ final class PointInTimeRestorer {
 
     private record Made(String fileName, Duration at, List<String> remarks) {}
 
-    /// `remarks` belong on the card.
-    private record Target(ChangeLogCatalog.Stretch stretch, long revision, List<String> remarks) {}
+    /// `time` is the one that was asked for, and `remarks` belong on the card.
+    private record Target(ChangeLogCatalog.Stretch stretch, long revision, Instant time, List<String> remarks) {
+        Target(ChangeLogCatalog.Stretch stretch, long revision, List<String> remarks) {
+            this(stretch, revision, Instant.MAX, remarks);
+        }
+    }
 
     PointInTimeRestorer(
             ChangeLogIndex log, SnapshotFetcher fetcher, Supplier<Set<String>> snapshotsInUse, Cancellation cancel) {
@@ -240,7 +245,14 @@ final class PointInTimeRestorer {
             remarks.add("WARNING: You asked for " + Utc.day(time) + ", but the change log ends at "
                     + Utc.day(stretch.end().at()) + ".");
         }
-        return new Target(stretch, Math.min(revision, stretch.end().revision()), remarks);
+        return new Target(
+                stretch,
+                Math.clamp(
+                        revision,
+                        stretch.bases().getLast().revision(),
+                        stretch.end().revision()),
+                time,
+                remarks);
     }
 
     /// If the nearest snapshot is unusable, an older one leads to the same data.
@@ -250,6 +262,8 @@ final class PointInTimeRestorer {
         var failure = new IOException("my oldest snapshot for it is later than revision " + target.revision());
         var bases = target.stretch().bases().stream()
                 .filter(one -> one.revision() <= target.revision())
+                // A later snapshot of an idle cluster has the same keys, and may have other users.
+                .sorted(Comparator.comparing(one -> one.at().isAfter(target.time())))
                 .limit(3)
                 .toList();
         for (var listed : bases) {

@@ -139,6 +139,7 @@ final class ChangeRecorderTest {
                         endpoints,
                         url -> new FakeWatch(members.get(url.port() - 1)),
                         CLUSTER::equals,
+                        (_, _) -> false,
                         fileBytes,
                         spaceGuard),
                 new ChangeLogFolder(home),

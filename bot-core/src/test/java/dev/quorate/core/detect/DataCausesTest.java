@@ -119,7 +119,7 @@ final class DataCausesTest {
                 Scene.of(1).snapshot(new Snapshot(Scene.AT.minus(Duration.ofHours(5)), "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 1).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning()).endsWith("My newest snapshot is 5 h old.");
-        assertThat(host.advice()).containsExactly("restore cluster from latest");
+        assertThat(host.advice()).containsExactly("restore cluster from a.db");
     }
 
     @Test

@@ -43,7 +43,7 @@ final class LineageReaderTest {
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
-        return LineageReader.derive(List.of(runs), pinned);
+        return LineageReader.derive(List.of(runs), pinned, Optional.empty());
     }
 
     @Test

@@ -88,7 +88,7 @@ final class PointInTimeRestoreTest {
     }
 
     @Test
-    void a_deletion_that_comes_in_fragments_is_found_and_undone_by_its_time() throws Exception {
+    void a_deletion_is_found_and_undone_by_its_time() throws Exception {
         startBot();
         for (var batch = 0; batch < 40; batch++) {
             var prefix = "/shop/orders/" + "k".repeat(400) + batch + "-";

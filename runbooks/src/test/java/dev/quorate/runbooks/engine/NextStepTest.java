@@ -113,7 +113,7 @@ class NextStepTest {
             assertThat(bot.refusal("alice", "restore cluster")).contains("I have no snapshot of this cluster.");
             follows(bot, "save snapshot");
 
-            assertThat(bot.refusal("alice", "restore cluster")).contains("`restore cluster from latest`");
+            assertThat(bot.refusal("alice", "restore cluster")).containsPattern("`restore cluster from \\S+\\.db`");
             assertThat(bot.refusal("alice", "recover cluster"))
                     .contains("has not lost its quorum")
                     .doesNotContain("`recover cluster from 10.");

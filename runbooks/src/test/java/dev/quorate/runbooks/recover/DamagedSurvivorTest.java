@@ -30,6 +30,6 @@ class DamagedSurvivorTest {
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).planned())
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.text()).contains("its database is damaged"));
-        assertThat(Findings.detect(scene.state()).getFirst().commands()).containsExactly("restore cluster from latest");
+        assertThat(Findings.detect(scene.state()).getFirst().commands()).containsExactly("restore cluster from a.db");
     }
 }

@@ -66,10 +66,18 @@ class LoginAfterRestoreTest {
     }
 
     @Test
-    void a_login_that_works_changes_nothing() throws InterruptedException {
+    void the_card_says_from_when_the_users_are() throws InterruptedException {
         assertThat(card(new SnapshotLogin.Works()))
+                .contains(
+                        "Compare the data", "Users, passwords and roles go back to the snapshot of 2026-11-22 02:11:40")
+                .doesNotContain("locks me out", "Authentication");
+    }
+
+    @Test
+    void a_cluster_without_authentication_has_no_users_to_warn_of() throws InterruptedException {
+        assertThat(card(new SnapshotLogin.NotNeeded(false)))
                 .contains("Compare the data")
-                .doesNotContain("password", "Authentication");
+                .doesNotContain("password");
     }
 
     private String card(SnapshotLogin login) throws InterruptedException {

@@ -82,11 +82,7 @@ class RecoverRefusalsTest {
         return Stream.of(
                 no("an unknown word", "recover cluster from node9", lone(), "matches no host"),
                 no("a host without data", "recover cluster from 10.0.1.2", lone(), "10.0.1.2 has no etcd data"),
-                no(
-                        "no data anywhere",
-                        FROM,
-                        lone().host(1, SceneHost::wiped),
-                        "will be lost. Ask me:\n`restore cluster from latest`"),
+                no("no data anywhere", FROM, lone().host(1, SceneHost::wiped), "will be lost. Ask me:\n`diagnose`"),
                 no(
                         "a member that was wiped and started again under its old id",
                         "recover cluster from 10.0.1.2",

@@ -20,6 +20,7 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.ChangeLogDetector;
@@ -143,7 +144,7 @@ class RestoreFromLogTest {
 
     @Test
     void a_snapshot_by_its_name_points_to_the_log() {
-        assertThat(card("base.db", wiped())).contains("`restore cluster from latest` loses fewer writes");
+        assertThat(card("base.db", wiped())).contains("`restore cluster from 1000` loses fewer writes");
         assertThat(card("base.db", afterDeletion(WIPE))).contains("`restore cluster from 800` loses fewer writes");
     }
 
@@ -167,7 +168,7 @@ class RestoreFromLogTest {
     @Test
     void latest_is_not_mistaken_for_the_cure_of_a_deletion() {
         for (var scene : List.of(afterDeletion(WIPE), wiped(WIPE))) {
-            assertThat(card("replayed.db", scene.snapshot(replayed(1000, 3), BASE)))
+            assertThat(card("replayed.db", scene.snapshot(counted(replayed(1000, 3), 100), BASE)))
                     .contains("includes that deletion. `restore cluster from 800` brings them back");
         }
     }
@@ -181,12 +182,49 @@ class RestoreFromLogTest {
     }
 
     @Test
-    void without_disks_the_advice_is_the_end_of_the_log_but_not_across_a_mass_deletion() {
-        assertThat(advice(wiped(new Deletion(Scene.CLUSTER, 720, 721, 900, minutesAgo(20)))))
-                .contains("restore cluster from latest");
-        assertThat(advice(wiped(WIPE)))
-                .contains("restore cluster from 800")
-                .doesNotContain("restore cluster from latest");
+    void without_disks_a_deletion_is_no_loss_until_the_keys_were_counted() {
+        var workersReturned = counted(replayed(1000, 3), 5100);
+        var emptied = counted(replayed(1000, 3), 100);
+
+        assertThat(advice(wiped(WIPE))).containsExactly("restore cluster from 1000");
+        assertThat(advice(wiped(WIPE).snapshot(workersReturned, BASE))).containsExactly("restore cluster from 1000");
+        assertThat(advice(wiped(WIPE).snapshot(emptied, BASE)))
+                .containsExactly("restore cluster from 800", "restore cluster from 1000");
+    }
+
+    @Test
+    void latest_names_both_sides_of_a_deletion() {
+        Golden.matches(
+                "restore-latest-in-doubt",
+                new RunbookCall(new RestoreCluster(), "restore cluster from latest", afterDeletion(WIPE))
+                                .refusal()
+                                .text()
+                        + "\n");
+    }
+
+    @Test
+    void the_users_of_a_replay_are_those_of_its_snapshot() {
+        var file = replayed(1000, 3).with(new SnapshotLogin.Works());
+        var history = new Provenance.History(false, Optional.empty(), Optional.of(BASE.at()));
+
+        assertThat(card(
+                        "replayed.db",
+                        wiped().snapshot(file.with(file.provenance().with(history)), BASE)))
+                .contains("roles go back to the snapshot of 2026-11-22 00:41:40 UTC");
+    }
+
+    @Test
+    void the_first_time_that_is_promised_can_be_typed() {
+        var first = new Position(40, BASE.at().plusMillis(300));
+        var span = new Span(Scene.CLUSTER, first, new Position(1000, minutesAgo(2)), List.of(BASE), false);
+        var log = new ChangeLogState(true, List.of(span), List.of(), Map.of(), List.of(), Optional.empty());
+
+        assertThat(log.describeSpans().getFirst()).contains("from 2026-11-22 00:41:41 UTC");
+        assertThat(card("00:41:41", serving().changeLog(log))).contains("goes back to 2026-11-22 00:41:41 UTC");
+    }
+
+    private static Snapshot counted(Snapshot file, long keys) {
+        return file.with(file.provenance().withKeyCount(new KeyCount(file.revision(), keys)));
     }
 
     @Test
@@ -217,20 +255,21 @@ class RestoreFromLogTest {
         assertThat(findings)
                 .extracting(finding -> finding.code().id())
                 .contains("revision-went-back", "change-log-break");
-        assertThat(findings).flatMap(Finding::commands).containsExactly("restore cluster from latest");
+        assertThat(findings).flatMap(Finding::commands).containsExactly("restore cluster from 1000");
     }
 
     @Test
     void the_bots_own_restore_is_no_break_while_its_run_has_yet_to_record_it() {
         assertThat(severities(Cause.BREAK, false, 0)).isEmpty();
-        assertThat(severities(Cause.BREAK, false, 1)).containsExactly(Severity.WARNING);
+        assertThat(severities(Cause.BREAK, false, 1)).containsExactly(Severity.NOTE);
         assertThat(severities(Cause.GAP, false, 0)).containsExactly(Severity.WARNING);
     }
 
     @ParameterizedTest
     @EnumSource
     void an_interruption_is_a_warning_until_it_is_over_and_forgotten_after_a_day(Cause cause) {
-        assertThat(severities(cause, false, 2000)).containsExactly(Severity.WARNING);
+        assertThat(severities(cause, false, 2000))
+                .containsExactly(cause == Cause.BREAK ? Severity.NOTE : Severity.WARNING);
         assertThat(severities(cause, true, 5))
                 .containsExactly(cause == Cause.MISMATCH ? Severity.WARNING : Severity.NOTE);
         assertThat(severities(cause, true, 2000)).isEmpty();

@@ -119,7 +119,7 @@ class RestoreTest {
                         "a host that is gone",
                         LATEST,
                         RecoverPlansTest.gone(lost(SceneFactory.OLD), 3),
-                        "`restore cluster from latest lost 10.0.1.3`"),
+                        "`restore cluster from prod-eu-20261122T004140Z.db lost 10.0.1.3`"),
                 no(
                         "one of two hosts that are gone named as lost",
                         LATEST + " lost 10.0.1.3",

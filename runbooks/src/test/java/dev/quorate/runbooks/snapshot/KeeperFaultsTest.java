@@ -90,6 +90,16 @@ final class KeeperFaultsTest {
     }
 
     @Test
+    void the_restore_of_a_dead_cluster_is_not_reported_as_a_loss() {
+        bot.periods(2);
+        bot.restores(bot.advised());
+        bot.periods(2);
+
+        assertThat(bot.room).isEmpty();
+        assertThat(bot.advised()).isEqualTo(cluster.taken.getLast().name());
+    }
+
+    @Test
     void only_a_requested_snapshot_says_that_a_deletion_was_meant() {
         bot.periods(1);
         cluster.keys = 30;
@@ -100,7 +110,7 @@ final class KeeperFaultsTest {
 
         bot.planSaves(Provenance.Purpose.REQUESTED);
 
-        assertThat(bot.advised()).isEqualTo("latest");
+        assertThat(bot.advised()).isEqualTo(cluster.taken.getLast().name());
     }
 
     @Test

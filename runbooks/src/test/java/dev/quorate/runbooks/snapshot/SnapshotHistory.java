@@ -2,10 +2,13 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.runbooks.stage.PlanText;
 import java.time.Duration;
@@ -100,17 +103,27 @@ final class SnapshotHistory {
         var purpose = pick(List.of(Provenance.Purpose.BEFORE_REPAIR, Provenance.Purpose.BEFORE_RESTORE));
         badData.add(bot.planSaves(purpose));
 
-        var latest = bot.restorePlan("latest");
+        var latest = bot.snapshotScheduler
+                .obtain(Scene.NAME, "latest", _ -> {})
+                .applyTo(SnapshottingBot.plan("latest", bot.allLost()));
         var advised = cluster.truth(SnapshottingBot.restoredBy(bot.restorePlan(bot.advised())));
-        assertThat(SnapshottingBot.restoredBy(latest)).isNotIn(badData);
-        assertThat(PlanText.card(latest)).contains(advised.name());
+        switch (latest) {
+            case Plan plan -> assertThat(SnapshottingBot.restoredBy(plan)).isEqualTo(advised.name());
+            case Refusal question ->
+                assertThat(question.remedy().commands())
+                        .extracting(BotCommand::object)
+                        .hasSize(2)
+                        .startsWith(advised.name())
+                        .doesNotContainAnyElementsOf(badData);
+        }
         assertThat(bot.answer("snapshots")).contains(advised.name());
         assertThat(bot.room.subList(told, bot.room.size())).anyMatch(text -> text.contains("may have lost data"));
         if (loss == Loss.SUDDEN || loss == Loss.WIPE) {
             assertThat(advised).isEqualTo(good);
         } else {
             // Nobody can tell the first steps of a slow loss from ordinary use.
-            var card = PlanText.card(latest);
+            var card = PlanText.card(bot.restorePlan(
+                    bot.allLost().catalog().latest().orElseThrow().fileName()));
             var fullest = cluster.taken.stream()
                     .filter(one -> card.contains(one.name()))
                     .max(Comparator.comparingLong(CountingCluster.Truth::keys))
@@ -236,7 +249,7 @@ final class SnapshotHistory {
     private void checkLatest() {
         assertThat(SnapshottingBot.restoredBy(bot.restorePlan("latest")))
                 .isEqualTo(cluster.taken.getLast().name());
-        assertThat(bot.advised()).isEqualTo("latest");
+        assertThat(bot.advised()).isEqualTo(cluster.taken.getLast().name());
         assertThat(cluster.folder.files.values())
                 .filteredOn(Snapshot::isScheduled)
                 .hasSizeLessThanOrEqualTo(12 + 6 * rescuers.size());

@@ -101,7 +101,11 @@ final class SnapshottingBot {
         saved.put(name, purpose);
         record(
                 lineage.had(),
-                new RecordedSnapshotUses(saved, lineage.snapshots().restored()));
+                new RecordedSnapshotUses(
+                        saved,
+                        lineage.snapshots().restored(),
+                        Optional.empty(),
+                        lineage.snapshots().settled()));
         return name;
     }
 
@@ -116,7 +120,8 @@ final class SnapshottingBot {
         cluster.id = new ClusterId(cluster.revision);
         record(
                 Stream.concat(lineage.had().stream(), Stream.of(cluster.id)).toList(),
-                new RecordedSnapshotUses(lineage.snapshots().saved(), Optional.of(name)));
+                new RecordedSnapshotUses(
+                        lineage.snapshots().saved(), Optional.of(name), Optional.empty(), Optional.of(clock.now())));
     }
 
     private void record(List<ClusterId> had, RecordedSnapshotUses uses) {
@@ -166,7 +171,7 @@ final class SnapshottingBot {
                 .replace("/snapshots/", "");
     }
 
-    /// The file name, or `latest`.
+    /// The file name.
     String advised() {
         return ADVISED.matcher(answer("diagnose"))
                 .results()

@@ -67,6 +67,10 @@ final class LostHistoryTest {
                 .plan();
     }
 
+    private String newestSnapshot() {
+        return bot.cluster().listSnapshots().getFirst().fileName();
+    }
+
     private void assertOldWritesAreServed() {
         assertThat(IntStream.of(machines.served().getFirst())).containsAll(oldWrites);
         assertThat(machines.hostsIfAllServe()).hasSize(3);
@@ -86,7 +90,7 @@ final class LostHistoryTest {
         assertThat(bot.message().text()).doesNotContain("Resolved");
         assertThat(ask("health"))
                 .startsWith("prod is up, but some of its data is missing")
-                .contains("restore cluster from latest", "`accept data loss`");
+                .contains("restore cluster from " + newestSnapshot(), "`accept data loss`");
 
         bot.runs("restore cluster from latest");
         bot.seconds(30);
@@ -139,8 +143,60 @@ final class LostHistoryTest {
         bot.runs("save snapshot");
 
         assertThat(ask("diagnose")).contains(LOST, "restore cluster from " + good);
-        assertThat(preview("restore cluster from latest").remarks())
-                .anyMatch(remark -> remark.contains("of the data that was lost"));
+        assertThat(ask("preview restore cluster from latest"))
+                .containsSubsequence("could mean two things", good, newestSnapshot());
+    }
+
+    @Test
+    void latest_skips_the_snapshot_of_a_cluster_that_has_just_been_emptied() throws InterruptedException {
+        bot.runs("save snapshot");
+        comeBackEmpty(1, 2, 3);
+        write(10);
+        bot.seconds(20);
+        bot.runs("save snapshot");
+
+        bot.runs("restore cluster from latest");
+
+        assertOldWritesAreServed();
+    }
+
+    @Test
+    void a_restore_of_the_emptied_cluster_leaves_the_loss_open() throws InterruptedException {
+        bot.runs("save snapshot");
+        var good = "restore cluster from " + newestSnapshot();
+        comeBackEmpty(1, 2, 3);
+        write(10);
+        bot.seconds(20);
+        bot.runs("save snapshot");
+        var useless = "restore cluster from " + newestSnapshot();
+        bot.seconds(5);
+
+        assertThat(preview(useless).remarks()).anyMatch(remark -> remark.contains("does not bring back the data"));
+        bot.runs(useless);
+        bot.restarts();
+        bot.seconds(60);
+        assertThat(bot.message().text()).doesNotContain("Resolved");
+        assertThat(ask("diagnose")).contains("some of its data is missing", good);
+
+        bot.runs(good);
+        bot.seconds(30);
+        assertOldWritesAreServed();
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+    }
+
+    @Test
+    void a_snapshot_from_before_disks_that_came_back_is_not_preferred_later() throws InterruptedException {
+        bot.runs("save snapshot");
+        machines.copyDisks();
+        comeBackEmpty(1, 2, 3);
+        bot.seconds(20);
+        bot.runs("save snapshot");
+        rollBack(1, 2, 3);
+        bot.seconds(20);
+        write(5);
+        bot.runs("save snapshot");
+
+        assertThat(preview("restore cluster from latest").title()).endsWith(newestSnapshot());
     }
 
     private void letAnEmptyPairOvertake() throws InterruptedException {

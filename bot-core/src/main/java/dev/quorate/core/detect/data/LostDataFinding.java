@@ -122,7 +122,15 @@ record LostDataFinding(Copies copies, Sighting then) {
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private List<Cure> adviseRecovery() {
         var seen = seen();
-        var furthest = findSnapshotsAhead().stream().findFirst();
+        // Revisions do not rank the data of several losses.
+        var furthest = findSnapshotsAhead().stream()
+                .findFirst()
+                .map(ahead -> seen.catalog()
+                        .bestToRestore()
+                        .filter(best -> openBreak()
+                                .filter(open -> best.at().isBefore(open.found().at()))
+                                .isPresent())
+                        .orElse(ahead));
 
         var away = seen.voterHosts().stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
