@@ -28,7 +28,7 @@ public final class LatestRestoreGuard {
                 "I did not plan to restore " + seen.name() + ", because `latest` could mean two things.",
                 choice.describeLoss() + " Which do you want?",
                 Remedy.ofCommand(
-                                "This brings the lost data back, and loses all writes since.",
+                                "The earlier data has what was lost, and lacks all later writes.",
                                 choice.best().command())
                         .orCommand(
                                 "If the loss was intended, restore the newest data.",
