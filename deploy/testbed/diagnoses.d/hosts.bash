@@ -32,7 +32,7 @@ fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'
 on_lab 1 --flavor kubeadm --tls
 fault break-manifest 'majority-unreachable manifest-broken' host=1
 fault break-kubelet kubelet-down host=1
-fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest'
+fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot
 
 # A closed peer port harms a member only when it needs a snapshot from the leader.
 shorten_logs() {
@@ -48,4 +48,8 @@ fall_behind() { # HOST
     && lab ssh "$1" sudo systemctl start --no-block etcd
 }
 
-save_snapshot() { (run_plan 'save snapshot'); }
+# shellcheck disable=SC2034,SC2154  # the script reads `advice`, and sets `answer`
+save_snapshot() {
+  (run_plan 'save snapshot') && say_as alice snapshots && [[ $answer =~ [[:alnum:]-]+\.db ]] &&
+    advice="restore cluster from ${BASH_REMATCH[0]}"
+}

@@ -84,7 +84,7 @@ public record KeyLoss(
                 .map(Past.Deletion::fall);
         return reported.flatMap(fall -> seen.catalog()
                 .undamaged()
-                .filter(one -> !one.isReplayed() && one.provenance().cluster().equals(Optional.of(cluster)))
+                .filter(one -> !one.isReplayed() && mayBeOfCluster(one, cluster))
                 .takeWhile(one -> one.revision() < fall.after().revision() || !wasRequested(one.provenance()))
                 .filter(one -> one.revision() <= fall.before().revision())
                 .findFirst());
@@ -122,13 +122,13 @@ public record KeyLoss(
     private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterHealth.Clear health) {
         return seen.catalog()
                 .undamaged()
-                .filter(one -> mayBeOfCluster(one, health)
+                .filter(one -> mayBeOfCluster(one, health.id())
                         && !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));
     }
 
-    private static boolean mayBeOfCluster(Snapshot one, ClusterHealth.Clear health) {
+    private static boolean mayBeOfCluster(Snapshot one, ClusterId cluster) {
         return !one.isOfAnotherTool()
-                && one.provenance().cluster().orElse(health.id()).equals(health.id());
+                && one.provenance().cluster().orElse(cluster).equals(cluster);
     }
 
     /// The last count that is known to have the keys.
@@ -142,7 +142,7 @@ public record KeyLoss(
 
     /// Whether this snapshot was saved after the deletion.
     public boolean isBefore(Snapshot snapshot) {
-        return snapshot.revision() >= fall.after().revision() && mayBeOfCluster(snapshot, health);
+        return snapshot.revision() >= fall.after().revision() && mayBeOfCluster(snapshot, health.id());
     }
 
     /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.

@@ -44,6 +44,7 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
                 ? KeyLoss.in(seen).filter(KeyLoss::isNews).flatMap(RestoreReach::before)
                 : snapshot.provenance()
                         .cluster()
+                        .or(seen.lineage()::current)
                         .flatMap(id -> KeyLoss.findBeforeReportedDeletion(id, seen))
                         .map(one -> RestoreReach.of(one, seen));
         return beforeDeletion.orElseGet(() -> newest.get().usesLog() ? RestoreReach.of(snapshot, seen) : newest.get());

@@ -225,6 +225,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         policy,
                         store,
                         revisionTracker,
+                        name -> watch.past(name),
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,

@@ -7,6 +7,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Past;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
@@ -42,6 +43,7 @@ import dev.quorate.core.snapshot.SnapshotProvider;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +61,7 @@ public record PlanRequestHandler(
         ApprovalPolicy policy,
         Store store,
         RevisionTracker revisionTracker,
+        Function<ClusterName, Past> watched,
         Clock clock) {
 
     void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
@@ -204,6 +207,10 @@ public record PlanRequestHandler(
         }
         var withPast = revisionTracker.addHistoryAndSave(
                 seen.with(snapshots.get().scheduleState(queue.name())), queue.cluster());
+        if (planRequest.slots().containsKey("SNAPSHOT")) {
+            // After a compaction or the loss of the disks, only the watch may know that keys were deleted.
+            withPast = withPast.with(withPast.exam().after(watched.apply(queue.name())));
+        }
         return planner.plan(planRequest, asker, seen, withPast);
     }
 

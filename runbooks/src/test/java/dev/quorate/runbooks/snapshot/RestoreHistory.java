@@ -40,6 +40,7 @@ final class RestoreHistory implements AutoCloseable {
         RETENTION,
         RESTART,
         NEW_BOT,
+        OVERTAKEN_WITHOUT_BOT,
         ASK,
         RESTORE_ADVISED,
         RESTORE_EARLIER,
@@ -80,6 +81,7 @@ final class RestoreHistory implements AutoCloseable {
             case MASS_DELETION -> etcd.isUp && etcd.data.listKeys("/settings/").size() > SETTINGS / 2;
             case EMPTIED -> !etcd.data.keys.isEmpty();
             case ROLLED_BACK, OVERTAKEN -> !listRollbacks().isEmpty();
+            case OVERTAKEN_WITHOUT_BOT -> etcd.isUp && isIntact && etcd.data.revision < 100;
             case RESTORE_ADVISED -> !etcd.isUp || !isIntact;
             case RESTORE_EARLIER -> isIntact && !listEarlierMoments().isEmpty();
             case RESTORE_AFTER_BREAK -> bot.knowsOfBreak() && etcd.isUp;
@@ -117,6 +119,7 @@ final class RestoreHistory implements AutoCloseable {
                 bot.reinstall();
                 oracle.noteNewBot();
             }
+            case OVERTAKEN_WITHOUT_BOT -> overtakeWithoutBot();
             case ASK -> ask();
             case RESTORE_ADVISED -> restore(oracle.checkAdvice(), true);
             case RESTORE_EARLIER -> restore(pick(listEarlierMoments()).at().toString(), true);
@@ -187,6 +190,19 @@ final class RestoreHistory implements AutoCloseable {
         etcd.startWith(older);
         LongStream.range(0, unseenWrites).forEach(_ -> put("/returned/" + played.size(), 1));
         bot.noticeBreak(older.revision + 1);
+    }
+
+    /// The new bot finds a higher revision, and as many keys.
+    private void overtakeWithoutBot() {
+        write(1);
+        settle();
+        bot.close();
+        var lost = etcd.data;
+        oracle.noteLoss(lost, true, () -> true);
+        etcd.startWith(lost.past.getFirst());
+        LongStream.rangeClosed(0, lost.revision).forEach(_ -> put("/other/" + played.size() + "/", SETTINGS));
+        bot.clock.advance(Duration.ofMinutes(2));
+        apply(Event.NEW_BOT);
     }
 
     private void restore(String word, boolean closesBreak) {

@@ -199,6 +199,21 @@ final class LostHistoryTest {
         assertThat(preview("restore cluster from latest").title()).endsWith(newestSnapshot());
     }
 
+    @Test
+    void a_deletion_that_the_watch_reported_is_remembered_when_the_disks_die() throws InterruptedException {
+        bot.runs("save snapshot");
+        var good = newestSnapshot();
+        bot.cluster().databases().deleteKeys(8);
+        bot.seconds(300);
+        machines.emptyDisk(3);
+        bot.runs("replace member 10.0.1.3");
+        IntStream.of(1, 2, 3).forEach(machines::emptyDisk);
+
+        assertThat(ask("diagnose"))
+                .containsSubsequence("restore cluster from " + good, "restore cluster from " + newestSnapshot());
+        assertThat(ask("preview restore cluster from latest")).contains("could mean two things");
+    }
+
     private void letAnEmptyPairOvertake() throws InterruptedException {
         machines.cutOff(3);
         bot.seconds(30);

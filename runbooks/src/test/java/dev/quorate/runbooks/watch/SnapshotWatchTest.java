@@ -98,6 +98,23 @@ final class SnapshotWatchTest {
     }
 
     @Test
+    void nothing_is_called_resolved_while_another_notice_is_open() throws InterruptedException {
+        cluster.kill(2);
+        fails(SnapshotScheduleState.Fault.COPY);
+        looks(6);
+        schedule = SnapshotScheduleState.UNKNOWN;
+        looks(3);
+
+        assertThat(told)
+                .extracting(Notice.Incident::text)
+                .anyMatch(text -> text.startsWith("This problem is over, but another is still open."))
+                .noneMatch(text -> text.contains("Resolved"));
+        cluster.revive(2);
+        looks(5);
+        assertThat(told.getLast().text()).startsWith("Resolved.");
+    }
+
+    @Test
     void a_member_that_is_down_hides_no_failing_copy() throws InterruptedException {
         cluster.kill(2);
         looks(5);
