@@ -65,8 +65,13 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
     /// Returns the sentences that tell the two restores apart. There must be two.
     public String describeLoss() {
         var newest = afterLoss.orElseThrow();
-        return "My newest data, " + newest.describe() + ", is from after a loss: "
-                + best.snapshot().provenance().held().orElse("most keys were deleted")
-                + ". The last data from before it is " + best.describe() + ".";
+        var known = best.snapshot().provenance();
+        var loss = best.endsAtDeletion()
+                        || known.keysLost().isPresent()
+                        || known.held().isEmpty()
+                ? "most keys were deleted"
+                : "the cluster lost data";
+        return "My newest data, " + newest.describe() + ", is from after " + loss
+                + ". The last data from before that is " + best.describe() + ".";
     }
 }

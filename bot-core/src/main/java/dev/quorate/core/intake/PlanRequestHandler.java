@@ -16,7 +16,6 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.EarlierDenials;
@@ -91,9 +90,14 @@ public record PlanRequestHandler(
         }
         var attempt = plan(
                 withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
+        var question = askAboutLatest(planRequest, supplied, attempt.seen());
+        if (question.isPresent()) {
+            // The advisor would take out the command that it does not prefer.
+            notifier.refuseInRoom(incoming, question.get());
+            return;
+        }
         var denials = new EarlierDenials(recorder, clock);
-        switch (askAboutLatest(planRequest, supplied, attempt.seen())
-                .orElseGet(() -> supplied.applyTo(attempt.planned()))) {
+        switch (supplied.applyTo(attempt.planned())) {
             case Refusal refusal ->
                 explainRefusal(
                         incoming,
@@ -122,14 +126,12 @@ public record PlanRequestHandler(
     }
 
     /// The observation may show a loss that nobody knew of when the file for `latest` was prepared.
-    private static Optional<Planned> askAboutLatest(
+    private static Optional<Refusal> askAboutLatest(
             ParsedCommand.PlanRequest asked, SnapshotProvider.Result supplied, ClusterState seen) {
         if (asked.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)
                 && word.equalsIgnoreCase("latest")
-                && supplied instanceof SnapshotProvider.Ready(_, var fileName)
-                && fileName.isPresent()) {
-            return LatestRestoreGuard.findRefusal(seen, fileName.flatMap(seen.catalog()::findByName))
-                    .map(Planned.class::cast);
+                && supplied instanceof SnapshotProvider.Ready(_, var fileName)) {
+            return LatestRestoreGuard.findRefusal(seen, fileName.flatMap(seen.catalog()::findByName));
         }
         return Optional.empty();
     }

@@ -233,8 +233,11 @@ final class ChangeLogIndex {
     }
 
     List<ChangeLogState.Interruption> listInterruptions(ChangeLogCatalog catalog) {
-        return Stream.concat(inheritedBreak.stream(), catalog.listInterruptions(this::isOwnRestore).stream())
-                .toList();
+        var inherited = inheritedBreak;
+        var others = catalog.listInterruptions(this::isOwnRestore).stream()
+                .filter(one ->
+                        inherited.stream().noneMatch(known -> known.before().equals(one.before())));
+        return Stream.concat(inherited.stream(), others).toList();
     }
 
     /// A newly installed bot has no record of the id that it has replaced.

@@ -238,7 +238,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
         return one.keyCount().map(count -> ", " + count.describe()).orElse("");
     }
 
-    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with
+    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a loss, those with
     /// a flaw, and the last observation of a cluster that still has all of it. What the change log has is told
     /// already.
     private Remarks warnOfAlternatives(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
@@ -249,11 +249,16 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                         .filter(span -> span.cluster().equals(then.cluster())
                                 && span.last().revision() >= then.revision())
                         .isEmpty());
+        var afterLoss = catalog.bestToRestore()
+                .filter(best -> best.provenance().history().precedesBreak())
+                .map(catalog::newerThan)
+                .orElse(List.of());
         return toRemarks(new KeptCopies(seen.with(sighting))
                 .warnings(
                         restoredData(),
                         one -> catalog.findFlaw(one).isEmpty()
                                 && !isOfSameSpan(one)
+                                && !afterLoss.contains(one)
                                 && loss.filter(lost -> lost.isBefore(one)).isEmpty()));
     }
 }

@@ -1,8 +1,12 @@
 package dev.quorate.runbooks.snapshot;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.testing.Sample;
 import dev.quorate.runbooks.snapshot.RestoreHistory.Event;
 import java.io.IOException;
@@ -42,6 +46,21 @@ final class RestoreHistoriesTest {
         } while (System.nanoTime() - began < time.toNanos());
 
         System.out.println((seed - first) + " histories of up to " + EVENTS + " events");
+    }
+
+    @Test
+    void a_new_bot_notices_that_the_cluster_was_emptied_and_refilled_before_its_time(@TempDir Path folder) {
+        try (var history = new RestoreHistory(1, folder)) {
+            history.play(List.of(Event.OVERTAKEN_WITHOUT_BOT));
+
+            assertThat(history.bot.look().schedule().changeLog().interruptions())
+                    .extracting(ChangeLogState.Interruption::cause)
+                    .containsExactly(ChangeLogState.Cause.BREAK);
+            var question = (Refusal) history.bot.plan("latest");
+            var plan = (Plan)
+                    history.bot.plan(question.remedy().commands().getFirst().object());
+            assertThat(plan.remarks()).noneMatch(remark -> remark.contains("may lose fewer writes"));
+        }
     }
 
     /// Each history has only some kinds of events, so that many have no loss, or repeat one kind.

@@ -211,7 +211,8 @@ final class LostHistoryTest {
 
         assertThat(ask("diagnose"))
                 .containsSubsequence("restore cluster from " + good, "restore cluster from " + newestSnapshot());
-        assertThat(ask("preview restore cluster from latest")).contains("could mean two things");
+        assertThat(ask("preview restore cluster from latest"))
+                .containsSubsequence("could mean two things", good, newestSnapshot());
     }
 
     private void letAnEmptyPairOvertake() throws InterruptedException {
