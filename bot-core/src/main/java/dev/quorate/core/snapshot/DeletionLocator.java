@@ -35,7 +35,7 @@ final class DeletionLocator {
                             || one.before() < fall.before().revision()
                             || one.before() >= fall.after().revision());
             return Stream.concat(others, deletions.stream())
-                    .sorted(Comparator.comparing(Deletion::at).thenComparing(Deletion::before))
+                    .sorted(Comparator.comparing(Deletion::at).thenComparingLong(Deletion::before))
                     .toList();
         }
     }
