@@ -154,7 +154,7 @@ public record ChangeLogState(
     }
 
     /// Like `findSpansWith`. But advice names the end of a span or the revision before a deletion, and that keeps its
-    /// meaning when a later history reaches the same number.
+    /// meaning when a later history reaches the same number. If two histories end there, it means the older one.
     public List<Span> findSpansMeantBy(RestorePoint point) {
         var all = findSpansWith(point);
         var advised = all.stream()

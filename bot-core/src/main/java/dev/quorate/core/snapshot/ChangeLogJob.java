@@ -76,7 +76,6 @@ final class ChangeLogJob {
             SnapshotNotifier notifier,
             Host host) {
         this.index = index;
-
         this.fetcher = fetcher;
         this.notifier = notifier;
         this.host = host;
