@@ -53,6 +53,8 @@ run_tests() { # ARGUMENTS of Maven
   record_tests $(count_tests "$logs/maven")
   show_output_of_failures "$logs/maven"
   ((code == 0)) || return "$code"
+  # With -Dmaven.test.failure.ignore, the log too calls the build a success.
+  ((failed_tests_of_part == 0)) || return
   grep -qx '\[INFO\] BUILD SUCCESS' "$logs/maven" || return
   grep -q '^\[INFO\] Tests run: [1-9]' "$logs/maven" || { say "No test has run." && return 1; }
 }

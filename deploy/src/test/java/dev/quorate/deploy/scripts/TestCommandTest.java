@@ -234,6 +234,16 @@ final class TestCommandTest {
     }
 
     @Test
+    void failures_that_maven_was_told_to_ignore_still_fail_the_command() throws IOException, InterruptedException {
+        checkout.program(
+                "bin/mvn",
+                "echo '[ERROR] Tests run: 5, Failures: 2, Errors: 0, Skipped: 0'\n" + StubbedCheckout.MAVEN_PASSES);
+
+        assertThat(endsWith(1, "-Dmaven.test.failure.ignore=true"))
+                .endsWith("failed: fast tests\n4 passed, 2 failed\n");
+    }
+
+    @Test
     void a_choice_that_matches_no_test_fails() throws IOException, InterruptedException {
         checkout.program("bin/mvn", "echo '[INFO] Tests run: 0'; echo '[INFO] BUILD SUCCESS'");
         assertThat(endsWith(1, "SeedsTest#misspelled")).contains("No test has run.");
