@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +134,22 @@ final class PodRebuildTest {
         assertThat(cluster.refuse(RESTORE + " lost etcd-1").script())
                 .contains("etcdutl", "patch pod etcd-1")
                 .doesNotContain("q_sh etcd-1");
+    }
+
+    @Test
+    void asksWhatLatestMeansIfTheNewestSnapshotIsFromAfterALoss() {
+        var cluster = new RecordedCluster("healthy");
+        var now = cluster.api.recordedAt();
+        var known = Provenance.OF_A_PLAN.from(ScriptedEtcd.CLUSTER);
+        cluster.etcd.keep(
+                new Snapshot(now.minus(Duration.ofHours(1)), "/after.db", 1 << 20, SHA256, 200).with(known),
+                new Snapshot(now.minus(Duration.ofHours(3)), "/before.db", 1 << 20, SHA256, 100)
+                        .with(known.heldBeforeBreak("the cluster lost data")));
+
+        assertThat(cluster.refuse(RESTORE).text())
+                .containsSubsequence("could mean two things", "from before.db", "from after.db")
+                .doesNotContain("etcdutl");
+        assertThat(cluster.refuse("restore cluster from before.db").script()).contains("/before.db", "etcdutl");
     }
 
     @Test

@@ -82,8 +82,8 @@ final class ScriptedEtcd implements SnapshotReader {
         alarms = List.of(new Alarm(MemberId.NOBODY, kind));
     }
 
-    void keep(Snapshot snapshot) {
-        snapshots = List.of(snapshot);
+    void keep(Snapshot... newestFirst) {
+        snapshots = List.of(newestFirst);
     }
 
     /// Each database file is twice as large as its data.

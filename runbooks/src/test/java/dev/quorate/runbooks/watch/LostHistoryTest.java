@@ -185,6 +185,23 @@ final class LostHistoryTest {
     }
 
     @Test
+    void a_recovery_from_an_emptied_member_leaves_the_loss_open() throws InterruptedException {
+        bot.runs("save snapshot");
+        var good = "restore cluster from " + newestSnapshot();
+        comeBackEmpty(1, 2, 3);
+        write(10);
+        bot.seconds(20);
+        IntStream.of(2, 3).forEach(machines::emptyDisk);
+
+        bot.runs("recover cluster from 10.0.1.1");
+        bot.seconds(60);
+
+        assertThat(machines.hostsIfAllServe()).hasSize(3);
+        assertThat(bot.message().text()).doesNotContain("Resolved");
+        assertThat(ask("diagnose")).contains("some of its data is missing", good);
+    }
+
+    @Test
     void a_snapshot_from_before_disks_that_came_back_is_not_preferred_later() throws InterruptedException {
         bot.runs("save snapshot");
         machines.copyDisks();
