@@ -4,9 +4,11 @@ import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeRecord;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
@@ -134,8 +136,22 @@ final class PointInTimeRestorer {
         } catch (IOException e) {
             return fetcher.refusal(
                     "I cannot replay the change log up to " + point.describe() + ": " + IoErrorText.describe(e) + ".",
-                    "Fix that and ask again, or name one of the snapshots that `snapshots` lists.");
+                    adviseWithoutReplay(point));
         }
+    }
+
+    /// The newest snapshot may be from after the loss, so the one to fall back on is named.
+    private Remedy adviseWithoutReplay(RestorePoint point) {
+        var spans = log.state().findSpansMeantBy(point);
+        if (spans.size() != 1) {
+            return Remedy.byHand("Fix that and ask again, or name one of the snapshots that `snapshots` lists.");
+        }
+        var base = spans.getFirst().findBase(point);
+        return Remedy.byHand("Fix that and ask again.")
+                .orCommand(
+                        "If you cannot, restore the snapshot before it. That loses all writes after "
+                                + Utc.day(base.at()) + ".",
+                        BotCommand.restore(base));
     }
 
     /// A time after the very end of the log means that end, as when the cluster has been down since.

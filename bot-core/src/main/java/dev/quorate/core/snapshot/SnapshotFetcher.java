@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -175,6 +176,10 @@ final class SnapshotFetcher {
     }
 
     SnapshotProvider.Result refusal(String why, String instead) {
+        return refusal(why, Remedy.byHand(instead));
+    }
+
+    SnapshotProvider.Result refusal(String why, Remedy instead) {
         return new SnapshotProvider.Failed(new Refusal(
                 RefusalCode.SNAPSHOT_UNUSABLE, "I did not plan to restore " + ports.cluster() + ".", why, instead));
     }

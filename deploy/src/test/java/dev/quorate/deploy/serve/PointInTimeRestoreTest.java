@@ -8,6 +8,7 @@ import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
@@ -342,7 +343,14 @@ final class PointInTimeRestoreTest {
         startBot();
         var end = write("/key/", 3);
 
-        assertThat(bot.obtainRefusal(end)).contains("my machine lacks the programs of etcd");
+        var snapshot = bot.snapshots().getFirst().fileName();
+
+        assertThat(bot.obtainRefusal(end))
+                .containsSubsequence(
+                        "my machine lacks the programs of etcd",
+                        "loses all writes after",
+                        "`restore cluster from " + snapshot + "`");
+        assertThat(bot.obtain(snapshot)).isInstanceOf(SnapshotProvider.Ready.class);
         assertThat(bot.obtainReady("latest").remarks().getFirst())
                 .startsWith("WARNING: I cannot replay the change log");
     }
