@@ -135,10 +135,6 @@ final class ChangeLogJob {
         }
     }
 
-    ChangeLogState state() {
-        return log.state();
-    }
-
     boolean isStarting() {
         var progress = log.recorder().progress();
         return progress.unsealed().isEmpty()
