@@ -149,7 +149,7 @@ final class PointInTimeRestorer {
         var base = spans.getFirst().findBase(point);
         return Remedy.byHand("Fix that and ask again.")
                 .orCommand(
-                        "If you cannot, restore the snapshot before it. That loses all writes after "
+                        "If you cannot, restore this earlier snapshot. That loses all writes after "
                                 + Utc.day(base.at()) + ".",
                         BotCommand.restore(base));
     }
