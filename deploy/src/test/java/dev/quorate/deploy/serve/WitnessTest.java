@@ -38,7 +38,7 @@ final class WitnessTest {
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
             assertThat(log).isEmpty();
             bot.says("bob", "deny " + plan + " because it is alive");
-            bot.chat.await(notice -> LINE.matcher(notice.text()).matches(), Await.DEADLINE);
+            Await.until("the line in the log, which follows those in all rooms", () -> !log.isEmpty());
 
             var told = bot.chat.told().stream()
                     .filter(one -> LINE.matcher(one.notice().text()).matches())
@@ -53,7 +53,6 @@ final class WitnessTest {
                     .extracting(outboxEntry ->
                             outboxEntry.place() + " " + outboxEntry.notice().text())
                     .containsExactly(new Place("slack:C0AUDIT", "") + " " + line);
-            Await.until("a line in the log", () -> !log.isEmpty());
             assertThat(log).containsExactly(line);
 
             var parts = LINE.matcher(line);
