@@ -13,6 +13,7 @@ import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
 import dev.quorate.etcd.connection.NoAnswerCause;
+import dev.quorate.etcd.connection.RequireLeader;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.Event;
@@ -28,12 +29,10 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -213,10 +212,8 @@ final class GrpcChangeWatch implements ChangeWatch {
 
     /// Fails the watch if the member is silent or has no leader. It lists the members without touching its database.
     private void requireLeader() {
-        var headers = new Metadata();
-        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
         var asked = ClusterGrpc.newFutureStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withInterceptors(RequireLeader.interceptor())
                 .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
                 .memberList(MemberListRequest.getDefaultInstance());
         asked.addListener(

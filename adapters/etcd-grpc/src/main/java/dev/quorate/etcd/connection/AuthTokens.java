@@ -38,9 +38,6 @@ public final class AuthTokens {
     public static final int FILLER_WRITES = 32;
 
     private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    /// With this header a member without a leader says so at once.
-    private static final Metadata.Key<String> REQUIRE_LEADER_HEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     /// How long a member may take to check a token. A simple token names an index of the log, and a member that has
     /// not reached it waits for it. After a restore the log begins anew, and that wait has no end.
@@ -235,10 +232,8 @@ public final class AuthTokens {
     }
 
     private static Token requestToken(EtcdAccess.Login user, Channel channel, Deadline deadline) {
-        var headers = new Metadata();
-        headers.put(REQUIRE_LEADER_HEADER, "true");
         var auth = AuthGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withInterceptors(RequireLeader.interceptor())
                 .withDeadline(deadline);
         try {
             var password = user.password().get();
