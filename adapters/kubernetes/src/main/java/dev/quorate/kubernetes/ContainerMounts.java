@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// The volumes that etcd's container mounts.
 record ContainerMounts(EtcdContainer container) {
     /// An ephemeral container gets no mount with a subPath, so one that holds a file of etcd counts as the data's.
-    Optional<PodTemplate.Volume> findDataVolume(PodTemplate template) {
+    Optional<PodTemplate.Volume> findDataVolume(PodTemplate template, ContainerVariables variables) {
         var settings = Stream.concat(template.words().stream(), template.environment().values().stream())
                 .toList();
         var needsSubPath = mounts().filter(mount -> toVolume(mount).hasSubPath())
@@ -20,7 +20,7 @@ record ContainerMounts(EtcdContainer container) {
                 .anyMatch(folder -> settings.stream()
                         .flatMap(setting -> Stream.of(setting.split("[=,]")))
                         .anyMatch(path -> path.startsWith("/") && asFolder(path).startsWith(folder)));
-        return findMountedVolume(template)
+        return findMountedVolume(findDataDirectory(template, variables))
                 .map(data -> new PodTemplate.Volume(
                         data.name(),
                         data.mountPath(),
@@ -29,8 +29,7 @@ record ContainerMounts(EtcdContainer container) {
                         data.hasSubPath() || needsSubPath));
     }
 
-    private Optional<PodTemplate.Volume> findMountedVolume(PodTemplate template) {
-        var directory = findDataDirectory(template);
+    private Optional<PodTemplate.Volume> findMountedVolume(Optional<String> directory) {
         if (directory.isPresent()) {
             return findMount(directory.get()).map(this::toVolume);
         }
@@ -65,8 +64,8 @@ record ContainerMounts(EtcdContainer container) {
                 .findFirst();
     }
 
-    /// Returns empty if a file, a script or a ConfigMap may name the directory.
-    private Optional<String> findDataDirectory(PodTemplate template) {
+    /// Returns empty if a file, a script, a Secret or an unread ConfigMap may name the directory.
+    private Optional<String> findDataDirectory(PodTemplate template, ContainerVariables variables) {
         if (isSet(template, "ETCD_CONFIG_FILE")) {
             return Optional.empty();
         }
@@ -76,7 +75,7 @@ record ContainerMounts(EtcdContainer container) {
         if (!isEtcdItself) {
             return named.filter(path -> path.startsWith("/"));
         }
-        var isDefault = !isSet(template, "ETCD_DATA_DIR") && !container.json().has("envFrom");
+        var isDefault = !isSet(template, "ETCD_DATA_DIR") && variables.knowsAllNames();
         var workingDirectory = Fields.text(container.json().path("workingDir"));
         return (isDefault ? Optional.of(template.setting("ETCD_NAME").orElse("default") + ".etcd") : named)
                 .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);

@@ -89,7 +89,9 @@ final class PodObserver {
                 pod.claim(),
                 pod.events(),
                 unread,
-                repair);
+                repair,
+                pod.configMapDigest(),
+                pod.unreadConfigMaps());
     }
 
     private static HostView.Facts toFacts(PodFacts pod, Optional<VolumeScripts.Seen> volume) {

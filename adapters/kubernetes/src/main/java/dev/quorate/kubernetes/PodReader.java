@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// Collects the facts of one pod. Thread-safe.
 final class PodReader {
-    /// The pods of one observation share the requests for their StatefulSet and its Service.
+    /// The pods of one observation share the requests for their StatefulSet, its Service and its ConfigMaps.
     private static final Duration SHARE_TIME = Duration.ofSeconds(1);
 
     private final StatefulSetName name;
@@ -29,6 +29,7 @@ final class PodReader {
     private final Optional<String> context;
     private final Redactor redaction;
     private final SharedRequests<JsonNode> shared;
+    private final ConfigMapReader configMaps;
 
     PodReader(
             StatefulSetName name,
@@ -40,6 +41,7 @@ final class PodReader {
         this.container = container;
         this.context = context;
         this.shared = new SharedRequests<>(clock, SHARE_TIME);
+        this.configMaps = new ConfigMapReader(shared);
         this.redaction = redaction;
     }
 
@@ -52,8 +54,11 @@ final class PodReader {
                 .filter(one -> !one.isEmpty())
                 .map(one -> shared.share("services/" + one, () -> requests.start("services/" + one)));
         var pod = requests.find(podRequest);
-        var template = EtcdContainer.find(name, pod.orElseGet(() -> set.makePod(podName)), container)
-                .toTemplate(new SettingRedactor(redaction));
+        var etcd = EtcdContainer.find(name, pod.orElseGet(() -> set.makePod(podName)), container);
+        var redactor = new SettingRedactor(redaction);
+        var variables = new ContainerVariables(
+                etcd, configMaps.read(ContainerVariables.listConfigMaps(etcd), requests), redactor);
+        var template = etcd.toTemplate(variables, redactor);
         var parser = new PodStatusParser(template.container(), redaction);
         var status = pod.map(parser::parseStatus);
 
@@ -92,7 +97,9 @@ final class PodReader {
                 claim,
                 events,
                 unread.stream().distinct().toList(),
-                repair);
+                repair,
+                variables.findConfigMapDigest(),
+                variables.unreadConfigMaps());
         return new PodObject(facts, json);
     }
 

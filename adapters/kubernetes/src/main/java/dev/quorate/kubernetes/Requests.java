@@ -31,6 +31,11 @@ final class Requests {
         this.end = clock.elapsed().plus(within).minus(within.dividedBy(10));
     }
 
+    /// For requests that may fail, and must leave time for the later ones.
+    Requests withHalfTheTime() {
+        return new Requests(api, namespace, clock, timeLeft().dividedBy(2));
+    }
+
     static String pathOf(StatefulSetName set) {
         return "/apis/apps/v1/namespaces/" + set.namespace() + "/statefulsets/" + set.name();
     }

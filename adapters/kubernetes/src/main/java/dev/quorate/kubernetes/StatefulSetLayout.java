@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.cluster.Url;
@@ -10,13 +11,16 @@ import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.KubernetesReader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What `init`, `diagnose` and a configuration without endpoints need to know about a StatefulSet.
 ///
 /// - `endpoints`, `pods`: one for each replica, by ordinal
 /// - `claims`: those with the pods' data; none if the data lies on no claim
+/// - `configMaps`: those from which etcd's container takes variables
 /// - `mountedSecrets`: the Secrets that etcd's container mounts
 /// - `passwordHint`: the Secret from which the container takes a password
 public record StatefulSetLayout(
@@ -24,6 +28,7 @@ public record StatefulSetLayout(
         List<Url> endpoints,
         List<String> pods,
         List<String> claims,
+        List<String> configMaps,
         String service,
         String container,
         boolean wantsClientCertificate,
@@ -34,21 +39,26 @@ public record StatefulSetLayout(
         endpoints = List.copyOf(endpoints);
         pods = List.copyOf(pods);
         claims = List.copyOf(claims);
+        configMaps = List.copyOf(configMaps);
         mountedSecrets = List.copyOf(mountedSecrets);
     }
 
-    /// Reads only the StatefulSet, so it works while there are no pods.
+    /// Reads only the StatefulSet and its ConfigMaps, so it works while there are no pods.
     public static StatefulSetLayout read(
             KubernetesReader api, StatefulSetName set, Optional<String> container, Duration deadline)
             throws KubernetesException {
         var object = new StatefulSetObject(set, api.get(Requests.pathOf(set), deadline));
         requireNamedPods(object);
         var redaction = new SettingRedactor(new Redactor());
+        var configMaps = ContainerVariables.listConfigMaps(
+                EtcdContainer.find(set, object.makePod(set.podName(object.firstOrdinal())), container));
+        var read = readConfigMaps(api, set.namespace(), configMaps, deadline);
         var members = new ArrayList<PodEndpoint>();
         for (var index = 0; index < object.replicas(); index++) {
             var pod = set.podName(object.firstOrdinal() + index);
             var etcd = EtcdContainer.find(set, object.makePod(pod), container);
-            members.add(new PodEndpoint(pod, etcd, etcd.toTemplate(redaction)));
+            var template = etcd.toTemplate(new ContainerVariables(etcd, read, redaction), redaction);
+            members.add(new PodEndpoint(pod, etcd, template));
         }
         var domain = "." + object.service() + "." + set.namespace() + ".svc.cluster.local";
         var endpoints = members.stream()
@@ -63,11 +73,30 @@ public record StatefulSetLayout(
                         .flatMap(member -> member.template().dataVolume().flatMap(PodTemplate.Volume::claim).stream())
                         .distinct()
                         .toList(),
+                configMaps,
                 object.service(),
                 first.container().name(),
                 "https".equals(endpoints.getFirst().scheme()) && first.wantsClientCertificate(),
                 new ContainerMounts(first.container()).listSecrets(),
                 findPassword(first.container()));
+    }
+
+    /// A Role need not allow this. Any other failure is passed on, because the endpoints are worked out only once.
+    private static Map<String, JsonNode> readConfigMaps(
+            KubernetesReader api, String namespace, List<String> names, Duration deadline) throws KubernetesException {
+        var read = new HashMap<String, JsonNode>();
+        for (var name : names) {
+            try {
+                read.put(name, api.get(Requests.pathOf(namespace, "configmaps/" + name), deadline));
+            } catch (KubernetesException e) {
+                if (e.kind() == Kind.NOT_FOUND) {
+                    read.put(name, MissingNode.getInstance());
+                } else if (e.kind() != Kind.FORBIDDEN) {
+                    throw e;
+                }
+            }
+        }
+        return read;
     }
 
     private static void requireNamedPods(StatefulSetObject set) throws KubernetesException {

@@ -33,6 +33,7 @@ final class StatefulSetLayoutTest {
                                 .toList(),
                         pods,
                         List.of("data-etcd-0", "data-etcd-1", "data-etcd-2"),
+                        List.of(),
                         "peers",
                         "etcd",
                         false,
@@ -106,6 +107,22 @@ final class StatefulSetLayoutTest {
         assertThat(firstEndpoint("args:['--cert-file=/a.crt'], ports:[{name:'peer', containerPort:7001},"
                         + " {name:'client', containerPort:4001}]"))
                 .isEqualTo("https://etcd-0.peers.store.svc.cluster.local:4001");
+    }
+
+    @Test
+    void takesSchemeAndPortFromAConfigMapIfTheRoleAllowsIt() throws KubernetesException {
+        var fields = "envFrom:[{configMapRef:{name:'settings'}}, {secretRef:{name:'login'}}]";
+
+        api.put("configmaps/settings", "{data:{ETCD_LISTEN_CLIENT_URLS:'https://0.0.0.0:4001'}}");
+        assertThat(firstEndpoint(fields)).isEqualTo("https://etcd-0.peers.store.svc.cluster.local:4001");
+        assertThat(api.asked).containsExactly("statefulsets/etcd", "configmaps/settings");
+
+        api.fail("configmaps/settings", KubernetesException.Kind.FORBIDDEN);
+        assertThat(firstEndpoint(fields)).isEqualTo("http://etcd-0.peers.store.svc.cluster.local:2379");
+        assertThat(read(Optional.empty()).configMaps()).containsExactly("settings");
+
+        api.fail("configmaps/settings", KubernetesException.Kind.UNAVAILABLE);
+        assertThatThrownBy(() -> firstEndpoint(fields)).hasMessage("UNAVAILABLE for configmaps");
     }
 
     @Test

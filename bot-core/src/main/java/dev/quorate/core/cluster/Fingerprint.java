@@ -15,7 +15,8 @@ import java.util.TreeSet;
 /// Keys: `cluster`, `leader`, `member/ID`, `health/ID`, `version/ID`, `alarm/ID/KIND`, `boot/ADDRESS`,
 /// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up, not up, masked or locked),
 /// `data/ADDRESS`, `manifest/ADDRESS/PATH` (a rival of a pod's manifest). A pod of a StatefulSet has `pod/ADDRESS`
-/// (its UID) and `template/ADDRESS` (the newest revision and the number of replicas).
+/// (its UID), `template/ADDRESS` (the newest revision and the number of replicas) and `configmap/ADDRESS` (a digest of
+/// the variables from ConfigMaps, if it has such and they were read).
 /// Values that change on a healthy cluster anyway (indexes, terms, sizes, names, clocks) are left out.
 public record Fingerprint(SortedMap<String, String> facts) {
     public Fingerprint {
@@ -187,6 +188,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         facts.put("machine/" + at, NOT_REACHED);
         facts.put("pod/" + at, pod.liveUid().orElse("none"));
         facts.put("template/" + at, pod.set().updateRevision() + " " + pod.set().replicas());
+        pod.configMapDigest().ifPresent(digest -> facts.put("configmap/" + at, digest));
     }
 
     /// Coarse on purpose: a unit that crash-loops is "not up" at every instant of its loop.

@@ -13,6 +13,10 @@ import java.util.Optional;
 /// - `events`: the warnings about this very pod and its claim, the oldest first. Without a pod, those about the
 ///   StatefulSet. They are read only if the pod is not ready, or has restarted
 /// - `unread`: one clause for each part that Kubernetes did not hand out, such as for a missing right
+/// - `configMapDigest`: changes with the variables that etcd's container takes from ConfigMaps; empty if it names no
+///   ConfigMap, or one is unread
+/// - `unreadConfigMaps`: the names of those ConfigMaps that the bot may not read, has not read yet, or that are
+///   required and do not exist. `template` lacks their values. That is no fault, so `unread` does not list them
 public record PodFacts(
         String name,
         int ordinal,
@@ -22,11 +26,28 @@ public record PodFacts(
         Optional<Claim> claim,
         List<Event> events,
         List<String> unread,
-        PodRepairFacts repair) {
+        PodRepairFacts repair,
+        Optional<String> configMapDigest,
+        List<String> unreadConfigMaps) {
 
     public PodFacts {
         events = List.copyOf(events);
         unread = List.copyOf(unread);
+        unreadConfigMaps = List.copyOf(unreadConfigMaps);
+    }
+
+    /// Creates the facts of a pod that takes no variables from ConfigMaps.
+    public PodFacts(
+            String name,
+            int ordinal,
+            StatefulSetFacts set,
+            PodTemplate template,
+            Optional<Status> status,
+            Optional<Claim> claim,
+            List<Event> events,
+            List<String> unread,
+            PodRepairFacts repair) {
+        this(name, ordinal, set, template, status, claim, events, unread, repair, Optional.empty(), List.of());
     }
 
     /// Creates the facts of a pod that the bot may not change, and that no repair has touched.

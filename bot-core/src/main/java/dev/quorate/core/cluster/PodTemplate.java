@@ -12,7 +12,7 @@ import java.util.TreeMap;
 ///
 /// - `container`: the name of etcd's container
 /// - `command`: its `command` and then its `args`, with `$(NAME)` expanded as kubelet does
-/// - `environment`: its variables, also `HOSTNAME`. The value is empty for one that comes from a Secret or ConfigMap
+/// - `environment`: its variables, also `HOSTNAME`. The value is empty for a secret, and for one that was not read
 /// - `memoryLimit`: as written, such as `512Mi`
 /// - `liveness`: how long etcd may fail its liveness probe before kubelet kills it; empty without that probe
 /// - `preStop`: the command of that hook; none if there is no such command

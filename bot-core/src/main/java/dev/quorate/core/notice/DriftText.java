@@ -73,7 +73,7 @@ public final class DriftText {
                 appearsOrGoes
                         && (MEMBER_FACT_KINDS.contains(effect.kind())
                                 || effect.kind().equals("alarm"));
-            case "pod" -> isSame && effect.kind().equals("template") && appearsOrGoes;
+            case "pod" -> isSame && Set.of("template", "configmap").contains(effect.kind()) && appearsOrGoes;
             case "member", "health" -> isSame && appearsOrGoes && isDetailOfCause(effect, cause);
             case "machine" ->
                 isSame
@@ -111,6 +111,10 @@ public final class DriftText {
             case "pod" ->
                 one.is().isEmpty() ? "I cannot read the pod " + at : "the pod " + at + " was deleted or evicted";
             case "template" -> "the StatefulSet has another template or size";
+            case "configmap" ->
+                one.is().isEmpty()
+                        ? "I cannot read the ConfigMap with etcd's settings"
+                        : "etcd's settings in a ConfigMap have changed";
             case "manifest" -> describeManifestChange(one);
             default -> "the " + one.kind() + " changed";
         };

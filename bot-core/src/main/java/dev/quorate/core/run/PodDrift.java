@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// The part of [StateDrift] that is about pods. A new pod has lost its hold, as a host loses its mask at a boot. But
 /// it has started etcd past the gate, perhaps from another template, so the run halts and repeats nothing.
 public final class PodDrift {
-    private static final Set<String> KINDS = Set.of("pod", "template");
+    private static final Set<String> KINDS = Set.of("pod", "template", "configmap");
 
     private PodDrift() {}
 
@@ -74,8 +74,12 @@ public final class PodDrift {
         return KINDS.contains(difference.kind());
     }
 
-    /// A pod matters only until the plan's last action on it, and the plan may have deleted it itself.
+    /// A pod matters only until the plan's last action on it, and the plan may have deleted it itself. A ConfigMap
+    /// that was not read for the plan, as in a run of version 0.5.0, counts from the step that first sees it.
     static boolean isHarmless(Plan plan, int lastBegun, Fingerprint.Difference difference) {
+        if (difference.kind().equals("configmap") && difference.was().isEmpty()) {
+            return true;
+        }
         var host = difference.subject();
         var begun = plan.steps().subList(0, lastBegun);
         var isOurs = difference.kind().equals("pod")

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// - all facts about members while a plan stops a cluster that served, and once `stop member` has stopped its host
 /// - the quorum that the restart of a member costs a cluster of one or two
 /// - all facts about the members of a restored cluster that is expected to refuse our login
-/// - a new pod or template, as far as [PodDrift] allows it
+/// - a new pod, template or ConfigMap, as far as [PodDrift] allows it
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class StateDrift {
     private StateDrift() {}

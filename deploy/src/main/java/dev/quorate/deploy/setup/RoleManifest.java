@@ -82,6 +82,7 @@ record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean uses
         var set = List.of(layout.name().name());
         var forwarded = usesPortForward ? layout.pods() : List.<String>of();
         return rule("etcd's settings, and the state of a rollout.", "statefulsets", set, "get")
+                + rule("The settings that etcd takes from ConfigMaps.", "configmaps", layout.configMaps(), "get")
                 + rule("Each pod's status and log.", "pods, pods/log", layout.pods(), "get")
                 + rule(
                         "Reaches every port of these pods. A bot in a pod of this cluster does not need it.",

@@ -25,7 +25,7 @@ final class RoleManifestTest {
     @Test
     void a_rule_without_names_is_left_out_because_it_would_grant_every_object() {
         assertThat(new RoleManifest(layout(List.of()), List.of(), false).render())
-                .doesNotContain("secrets", "persistentvolumeclaims", "portforward");
+                .doesNotContain("secrets", "configmaps", "persistentvolumeclaims", "portforward");
         assertThat(new RoleManifest(layout(List.of()), List.of(), false).renderRepairs())
                 .doesNotContain("persistentvolumeclaims");
     }
@@ -36,6 +36,7 @@ final class RoleManifestTest {
                 List.of(),
                 List.of("etcd-0", "etcd-1"),
                 claims,
+                claims.isEmpty() ? List.of() : List.of("etcd-settings"),
                 "etcd-headless",
                 "etcd",
                 true,
