@@ -60,7 +60,7 @@ record ContainerMounts(EtcdContainer container) {
                                 ? Fields.text(Fields.findItem(secret.path("items"), "path", file)
                                         .path("key"))
                                 : file))
-                .filter(found -> !found.key().isEmpty())
+                .filter(found -> !found.secret().isEmpty() && SecretReader.isKey(found.key()))
                 .findFirst();
     }
 

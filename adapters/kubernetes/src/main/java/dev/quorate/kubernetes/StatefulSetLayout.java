@@ -21,7 +21,6 @@ import java.util.Optional;
 /// - `endpoints`, `pods`: one for each replica, by ordinal
 /// - `claims`: those with the pods' data; none if the data lies on no claim
 /// - `configMaps`: those from which etcd's container takes variables
-/// - `mountedSecrets`: the Secrets that etcd's container mounts
 /// - `passwordHint`: the Secret from which the container takes a password
 public record StatefulSetLayout(
         StatefulSetName name,
@@ -32,7 +31,7 @@ public record StatefulSetLayout(
         String service,
         String container,
         boolean wantsClientCertificate,
-        List<String> mountedSecrets,
+        MountedCertificates certificates,
         Optional<SecretKey> passwordHint) {
 
     public StatefulSetLayout {
@@ -40,7 +39,6 @@ public record StatefulSetLayout(
         pods = List.copyOf(pods);
         claims = List.copyOf(claims);
         configMaps = List.copyOf(configMaps);
-        mountedSecrets = List.copyOf(mountedSecrets);
     }
 
     /// Reads only the StatefulSet and its ConfigMaps, so it works while there are no pods.
@@ -77,7 +75,7 @@ public record StatefulSetLayout(
                 object.service(),
                 first.container().name(),
                 "https".equals(endpoints.getFirst().scheme()) && first.wantsClientCertificate(),
-                new ContainerMounts(first.container()).listSecrets(),
+                MountedCertificates.of(first.container(), first.template()),
                 findPassword(first.container()));
     }
 

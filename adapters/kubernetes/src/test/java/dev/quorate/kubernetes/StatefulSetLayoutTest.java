@@ -37,7 +37,7 @@ final class StatefulSetLayoutTest {
                         "peers",
                         "etcd",
                         false,
-                        List.of(),
+                        MountedCertificates.NONE,
                         Optional.of(new SecretKey("login", "root"))));
     }
 
@@ -66,7 +66,7 @@ final class StatefulSetLayoutTest {
 
         assertThat(layout.endpoints().getLast()).hasToString("https://etcd-2.peers.store:12379");
         assertThat(layout.wantsClientCertificate()).isTrue();
-        assertThat(layout.mountedSecrets()).containsExactly("pki");
+        assertThat(layout.certificates().secrets()).containsExactly("pki");
     }
 
     @Test

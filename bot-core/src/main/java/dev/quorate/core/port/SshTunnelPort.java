@@ -9,6 +9,11 @@ import java.util.Optional;
 /// A tunnel to etcd's API through SSH. Its connections exist only inside this process: no local port is opened, so
 /// nobody else on the bot's machine can use them. Thread-safe.
 public interface SshTunnelPort extends AutoCloseable {
+    /// Whether connections to this endpoint go through the tunnel. Any other endpoint is dialed directly.
+    default boolean carries(Url endpoint) {
+        return true;
+    }
+
     /// Returns what the far end connects to for this endpoint. The member's certificate must be for that name.
     Url remoteUrl(Url endpoint);
 

@@ -216,6 +216,13 @@ final class AccessCausesTest {
     }
 
     @Test
+    void a_denied_certificate_may_name_no_user_at_all() {
+        var found = Ward.secured().withoutLogin().denies(Vitals.Denial.NOT_ROOT).only("bot-lacks-role bot");
+
+        assertThat(found.summary()).contains("common name of my certificate", "is no user of etcd");
+    }
+
+    @Test
     void a_denial_whose_reason_came_too_late_is_still_the_bots_trouble() {
         var ward = Ward.secured().silent(2, Silence.DENIED).logs(2, 1, "remote error: tls: bad certificate");
 

@@ -281,6 +281,11 @@ public final class Ward {
         return this;
     }
 
+    Ward withoutLogin() {
+        credentials = new Credentials(credentials.authority(), credentials.identity(), Optional.empty());
+        return this;
+    }
+
     Ward denies(Vitals.Denial why) {
         denial = Optional.of(why);
         return allSilent(EndpointView.Silence.DENIED);

@@ -35,6 +35,7 @@ final class EtcdOptions {
     static ConnectionOptions parse(Arguments given) {
         StatefulSetFlags.refuseTogether(given, StatefulSetFlags.STATEFULSET, List.of(ENDPOINTS, INVENTORY));
         StatefulSetFlags.refuseTogether(given, StatefulSetFlags.TLS_SECRET, List.of(CERTS, CACERT, CERT, KEY));
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.CA_SECRET, List.of(CERTS, CACERT, CERT, KEY));
         StatefulSetFlags.refuseTogether(given, StatefulSetFlags.PASSWORD_SECRET, List.of(PASSWORD_FILE));
         return new ConnectionOptions(
                 given.get(ENDPOINTS),

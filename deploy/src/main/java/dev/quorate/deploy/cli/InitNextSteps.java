@@ -79,8 +79,9 @@ record InitNextSteps(Path config) {
                         + ".",
                 "It needs only those of the service account quorate in this file. Read the file, then apply it:",
                 "  " + kubectl + " apply -f " + Usage.quotePath(role.file()),
-                "Then run the bot in a pod with that service account, or name a kubeconfig for that account in",
-                "`kubernetes.kubeconfig`.",
+                "Then run the bot in a pod with that service account. To run it elsewhere, make a kubeconfig for that",
+                "account with this script, and name it in `kubernetes.kubeconfig`:",
+                "  sh " + Usage.quotePath(role.kubeconfigScript()),
                 "",
                 "Apply the second file only if you want the bot to repair pods itself, after a second person's"
                         + " approval:",

@@ -27,11 +27,13 @@ final class StatefulSetFlags {
             "--tls-secret",
             "SECRET",
             "A Secret with ca.crt, tls.crt and tls.key. For other keys, write " + TlsSecret.WITH_CLIENT + ".");
+    static final Option<String> CA_SECRET = Option.text(
+            "--ca-secret", "SECRET", "Another Secret with ca.crt. For another key, write SECRET/KEY.");
     static final Option<String> PASSWORD_SECRET =
             Option.text("--password-secret", "SECRET/KEY", "The password of --user, or of root, in a Secret.");
 
     static final List<Option<?>> ALL =
-            List.of(STATEFULSET, NAMESPACE, CONTEXT, KUBECONFIG, CONTAINER, TLS_SECRET, PASSWORD_SECRET);
+            List.of(STATEFULSET, NAMESPACE, CONTEXT, KUBECONFIG, CONTAINER, TLS_SECRET, CA_SECRET, PASSWORD_SECRET);
 
     private StatefulSetFlags() {}
 
@@ -46,9 +48,13 @@ final class StatefulSetFlags {
                 throw given.usageError(option.longName() + " takes only small letters, digits, dots and dashes.");
             }
         }
+        var ca = given.get(CA_SECRET)
+                .map(text -> TlsSecret.parseCa(text)
+                        .orElseThrow(() -> given.usageError("--ca-secret takes " + TlsSecret.CA_FORMS + ".")));
         var tls = given.get(TLS_SECRET)
-                .map(text -> TlsSecret.parse(text)
-                        .orElseThrow(() -> given.usageError("--tls-secret takes " + TlsSecret.FORMS + ".")));
+                .map(text -> TlsSecret.parse(text, ca)
+                        .orElseThrow(() -> given.usageError("--tls-secret takes " + TlsSecret.describeForms(ca) + ".")))
+                .or(() -> ca.map(TlsSecret::ofCa));
         var login = given.get(PASSWORD_SECRET)
                 .map(text -> SecretLogin.parse(user.filter(name -> !name.isEmpty()), text)
                         .filter(parsed -> !parsed.username().contains(":"))

@@ -15,6 +15,7 @@ import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
+import dev.quorate.kubernetes.ShortNameDialer;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,11 +60,15 @@ final class ClustersSection {
     private final Supplier<ChatSettings> chats;
     private final Map<Destination, String> clusterByEndpoint = new HashMap<>();
 
-    /// Each Kubernetes has DNS names of its own, so behind a port-forward the same URL can mean another etcd.
-    private record Destination(Url url, KubeconfigChoice via) {
+    /// Each Kubernetes has DNS names of its own, so behind a port-forward the same URL can mean another etcd. So can
+    /// a short name in another namespace.
+    private record Destination(Url url, Optional<String> namespace, KubeconfigChoice via) {
         static Destination of(Url url, Optional<KubernetesSettings> kubernetes) {
             return new Destination(
                     url,
+                    ShortNameDialer.lacksNamespace(url)
+                            ? kubernetes.map(settings -> settings.set().namespace())
+                            : Optional.empty(),
                     kubernetes
                             .filter(settings -> !settings.route().equals(Optional.of(KubernetesSettings.Route.DIRECT)))
                             .map(KubernetesSettings::kubeconfig)
@@ -215,12 +220,14 @@ final class ClustersSection {
             field.filter(tls -> !tls.inherited()).ifPresent(tls -> {
                 throw tls.error("the endpoints are http; write https:// there or remove tls");
             });
-            section.find("kubernetes")
-                    .flatMap(at -> at.find("tls-secret"))
-                    .filter(secret -> !secret.inherited())
-                    .ifPresent(secret -> {
-                        throw secret.error("the endpoints are http; write https:// there or remove tls-secret");
-                    });
+            for (var key : List.of("tls-secret", "ca-secret")) {
+                section.find("kubernetes")
+                        .flatMap(at -> at.find(key))
+                        .filter(secret -> !secret.inherited())
+                        .ifPresent(secret -> {
+                            throw secret.error("the endpoints are http; write https:// there or remove " + key);
+                        });
+            }
             return Optional.empty();
         }
         if (kubernetes.flatMap(KubernetesSettings::tls).isPresent() || (endpoints.isEmpty() && field.isEmpty())) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads a cluster's `kubernetes`. A key that it excludes is a mistake, unless that key comes from `defaults`.
 final class KubernetesSection {
@@ -24,9 +25,9 @@ final class KubernetesSection {
             "container",
             "connect",
             "tls-secret",
+            "ca-secret",
             "password-secret",
             "helper-image");
-    private static final String USUAL_HELPER_IMAGE = "busybox:1.37";
     private static final Pattern IMAGE = Pattern.compile(
             "([a-z0-9.-]++:\\d++/)?[a-z0-9][a-z0-9._/-]{0,254}+(:\\w[\\w.-]{0,127}+)?(@sha256:[0-9a-f]{64})?");
 
@@ -46,10 +47,10 @@ final class KubernetesSection {
                         section.readOptional("context", context -> context.asText("prod"))),
                 section.readOptional("container", KubernetesSection::readName),
                 section.readOptional("connect", KubernetesSection::readRoute),
-                section.find("tls-secret").map(secret -> readTls(secret, cluster)),
+                readTls(section, cluster),
                 section.find("password-secret").map(secret -> readLogin(secret, cluster)),
                 Optional.of(section.readOptional("helper-image", KubernetesSection::readImage)
-                        .orElse(USUAL_HELPER_IMAGE)));
+                        .orElse(KubernetesSettings.USUAL_HELPER_IMAGE)));
     }
 
     /// The first label of an endpoint says which pod a port-forward goes to.
@@ -69,9 +70,9 @@ final class KubernetesSection {
     }
 
     private static String readImage(YamlField field) {
-        var image = field.asText(USUAL_HELPER_IMAGE);
+        var image = field.asText(KubernetesSettings.USUAL_HELPER_IMAGE);
         if (!IMAGE.matcher(image).matches()) {
-            throw field.error("not the name of an image; write one like registry.example.com/" + USUAL_HELPER_IMAGE);
+            throw field.error("not the name of an image; write one like registry.example.com/busybox:1.37");
         }
         return image;
     }
@@ -84,10 +85,20 @@ final class KubernetesSection {
         };
     }
 
-    private static TlsSecret readTls(YamlField field, YamlSection cluster) {
-        exclude(cluster.find("tls"), "`kubernetes.tls-secret` names the certificates too; remove one of the two keys");
-        return TlsSecret.parse(field.asText("etcd-client"))
-                .orElseThrow(() -> field.error("not a Secret; write " + TlsSecret.FORMS));
+    private static Optional<TlsSecret> readTls(YamlSection section, YamlSection cluster) {
+        Stream.of("tls-secret", "ca-secret")
+                .filter(key -> section.find(key).isPresent())
+                .findFirst()
+                .ifPresent(key -> exclude(
+                        cluster.find("tls"),
+                        "`kubernetes." + key + "` names the certificates too; remove one of the two keys"));
+        var ca = section.find("ca-secret")
+                .map(field -> TlsSecret.parseCa(field.asText("etcd-ca"))
+                        .orElseThrow(() -> field.error("not a Secret; write " + TlsSecret.CA_FORMS)));
+        return section.find("tls-secret")
+                .map(field -> TlsSecret.parse(field.asText("etcd-client"), ca)
+                        .orElseThrow(() -> field.error("not a Secret; write " + TlsSecret.describeForms(ca))))
+                .or(() -> ca.map(TlsSecret::ofCa));
     }
 
     private static SecretLogin readLogin(YamlField field, YamlSection cluster) {

@@ -18,6 +18,9 @@ public record KubernetesSettings(
         Optional<TlsSecret> tls,
         Optional<SecretLogin> login,
         Optional<String> helperImage) {
+    /// It names its registry, because CRI-O refuses a short name that could be in several.
+    public static final String USUAL_HELPER_IMAGE = "docker.io/library/busybox:1.37";
+
     private static final String KEY = "([\\w.-]{1,253})";
 
     /// How etcd's port is reached.
@@ -26,25 +29,49 @@ public record KubernetesSettings(
         PORT_FORWARD
     }
 
-    /// `keys` are those of the CA, or of the CA, the certificate and its key. If none is named, the usual ones apply.
-    public record TlsSecret(String name, List<String> keys) {
+    /// The Secret of `tls-secret`, and the CA of `ca-secret`. Without `ca`, `keys` are those of the CA, or of the CA,
+    /// the certificate and its key. With it, they are those of the certificate and its key. If none is named, the usual
+    /// ones apply.
+    public record TlsSecret(String name, List<String> keys, Optional<SecretKey> ca) {
+        public static final String USUAL_CA_KEY = "ca.crt";
         public static final String WITH_CLIENT = "SECRET/CA,CERT,KEY";
-        public static final String FORMS = "SECRET, SECRET/CA or " + WITH_CLIENT;
-        private static final Pattern FORM = Pattern.compile("([^/]+)(?:/(" + KEY + "(?:," + KEY + "," + KEY + ")?))?");
+        public static final String CA_FORMS = "SECRET or SECRET/KEY";
+        private static final Pattern FORM = Pattern.compile("([^/]+)(?:/(" + KEY + "(?:," + KEY + "){0,2}))?");
 
         public TlsSecret {
             keys = List.copyOf(keys);
         }
 
-        public static Optional<TlsSecret> parse(String text) {
+        /// For an etcd that asks for no client certificate.
+        public static TlsSecret ofCa(SecretKey ca) {
+            return new TlsSecret(ca.secret(), List.of(ca.key()), Optional.empty());
+        }
+
+        public static Optional<TlsSecret> parse(String text, Optional<SecretKey> ca) {
             var parts = FORM.matcher(text);
-            return parts.matches() && StatefulSetName.isValid(parts.group(1))
-                    ? Optional.of(new TlsSecret(
-                            parts.group(1),
-                            parts.group(2) == null
-                                    ? List.of()
-                                    : List.of(parts.group(2).split(",", -1))))
+            if (!parts.matches() || !StatefulSetName.isValid(parts.group(1))) {
+                return Optional.empty();
+            }
+            var keys = parts.group(2) == null
+                    ? List.<String>of()
+                    : List.of(parts.group(2).split(",", -1));
+            var isWithoutCa = keys.size() == 2;
+            return keys.isEmpty() || isWithoutCa == ca.isPresent()
+                    ? Optional.of(new TlsSecret(parts.group(1), keys, ca))
                     : Optional.empty();
+        }
+
+        public static Optional<SecretKey> parseCa(String text) {
+            return parse(text.contains("/") ? text : text + "/" + USUAL_CA_KEY, Optional.empty())
+                    .filter(secret -> secret.keys().size() == 1)
+                    .map(secret -> new SecretKey(secret.name(), secret.keys().getFirst()));
+        }
+
+        /// Lists what [#parse] takes.
+        public static String describeForms(Optional<SecretKey> ca) {
+            return ca.isPresent()
+                    ? "SECRET or SECRET/CERT,KEY, because the CA has a Secret of its own"
+                    : "SECRET, SECRET/CA or " + WITH_CLIENT;
         }
 
         public String format() {
@@ -67,9 +94,11 @@ public record KubernetesSettings(
 
     /// The only Secrets that are ever read.
     public List<String> secretNames() {
-        return Stream.concat(
-                        tls.map(TlsSecret::name).stream(),
-                        login.map(own -> own.password().secret()).stream())
+        return Stream.of(
+                        tls.map(TlsSecret::name),
+                        tls.flatMap(TlsSecret::ca).map(SecretKey::secret),
+                        login.map(own -> own.password().secret()))
+                .flatMap(Optional::stream)
                 .distinct()
                 .toList();
     }

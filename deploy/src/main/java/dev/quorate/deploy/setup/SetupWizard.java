@@ -75,7 +75,7 @@ public final class SetupWizard {
             Optional<Role> role) {}
 
     /// The files with the bot's rights to watch a StatefulSet and to repair it, which nobody has applied yet.
-    public record Role(Path file, Path repairFile, KubernetesSettings settings) {}
+    public record Role(Path file, Path repairFile, Path kubeconfigScript, KubernetesSettings settings) {}
 
     private final Path config;
     private final Choices choices;
@@ -246,9 +246,14 @@ public final class SetupWizard {
     private Role writeKubernetes(StatefulSetDiscovery.Found pods) {
         new StatefulSetYaml(this::appendYamlKey).write(pods);
         var manifest = new RoleManifest(pods.layout(), pods.settings().secretNames(), pods.usesPortForward());
+        var script = new KubeconfigScript(
+                pods.settings(),
+                config.toAbsolutePath().resolveSibling(KubeconfigScript.TARGET),
+                serviceUser.map(UserPrincipal::getName));
         return new Role(
                 writer.addScript(RoleManifest.FILE, manifest.render()),
                 writer.addScript(PodRepairFacts.ROLE_FILE, manifest.renderRepairs()),
+                writer.addScript(KubeconfigScript.FILE, script.render()),
                 pods.settings());
     }
 

@@ -12,6 +12,8 @@ import dev.quorate.deploy.wiring.ClusterConnector.OpenPorts;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.KubernetesConnection;
+import dev.quorate.deploy.wiring.SecretAdvice;
+import dev.quorate.etcd.connection.BotCertificateFiles;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.kubernetes.PodHosts;
 import dev.quorate.kubernetes.StatefulSetLayout;
@@ -109,11 +111,8 @@ public record StatefulSetDiscovery(
                 views = cluster.warmUpPods(clock).endpoints();
             }
             if (access.login().isEmpty() && views.stream().anyMatch(ClusterDiscovery::isDenied)) {
-                throw new SetupException("etcd requires a password. Add `--password-secret "
-                        + layout.passwordHint()
-                                .map(hint -> hint.secret() + "/" + hint.key())
-                                .orElse("SECRET/KEY")
-                        + "`, or --user and --password-file.");
+                var commonName = BotCertificateFiles.readCommonName(access);
+                throw new SetupException(SecretAdvice.forFlags(layout).askForUser(commonName));
             }
             return work.run(new Found(settings, layout, kubernetes.usesPortForward(), local, cluster, views));
         }
@@ -123,14 +122,13 @@ public record StatefulSetDiscovery(
         if (!KubernetesConnection.isTls(layout)) {
             return;
         }
-        var tls = access.tls()
-                .orElseThrow(() -> new SetupException(
-                        KubernetesConnection.askForTls(layout, "`--tls-secret ", "`--password-secret ")
-                                + " For files on this machine, use --cacert, --cert and --key."));
+        var advice = SecretAdvice.forFlags(layout);
+        var files = " For files on this machine, use --cacert, --cert and --key.";
+        var tls = access.tls().orElseThrow(() -> new SetupException(advice.askForTls() + files));
         if (layout.wantsClientCertificate() && tls.client().isEmpty()) {
-            throw new SetupException("etcd in " + layout.name() + " requires a client certificate. Name a Secret that"
-                    + " has tls.crt and tls.key with --tls-secret, or other keys with `--tls-secret "
-                    + TlsSecret.WITH_CLIENT + "`. For files on this machine, use --cacert, --cert and --key.");
+            throw new SetupException("etcd in " + layout.name() + " requires a client certificate. "
+                    + advice.askForClientCertificate() + " For other keys, write `--tls-secret "
+                    + TlsSecret.WITH_CLIENT + "`." + files);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.wiring.KubernetesConnection;
 import java.util.function.BiConsumer;
 
@@ -21,13 +22,17 @@ record StatefulSetYaml(BiConsumer<String, String> append) {
                                 "      # context: NAME",
                                 "Without this, the bot uses the kubeconfig's current context."));
         settings.container().ifPresent(container -> writeKey("container", container, "etcd's container."));
-        append.accept("      # helper-image: busybox:1.37", "A repair adds a container with this image to the pod.");
-        settings.tls()
-                .filter(_ -> KubernetesConnection.isTls(found.layout()))
-                .ifPresent(tls -> writeKey("tls-secret", tls.format(), "The certificates, read again when renewed."));
+        append.accept(
+                "      # helper-image: " + KubernetesSettings.USUAL_HELPER_IMAGE,
+                "A repair adds a container with this image to the pod.");
+        if (KubernetesConnection.isTls(found.layout())) {
+            settings.tls().ifPresent(tls -> {
+                writeKey("tls-secret", tls.format(), "The certificates, read again when renewed.");
+                tls.ca().ifPresent(ca -> writeKey("ca-secret", ca.format(), "The Secret and the key with etcd's CA."));
+            });
+        }
         settings.login().ifPresent(login -> {
-            var place = login.password().secret() + "/" + login.password().key();
-            writeKey("password-secret", place, "The Secret and the key with the password.");
+            writeKey("password-secret", login.password().format(), "The Secret and the key with the password.");
             append.accept(
                     "    auth: {username: " + new TextNode(login.username()) + "}",
                     "A user of etcd with the role root.");

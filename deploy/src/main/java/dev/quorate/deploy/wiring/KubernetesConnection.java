@@ -16,6 +16,7 @@ import dev.quorate.host.ContainerVolumeScripts;
 import dev.quorate.kubernetes.PodHosts;
 import dev.quorate.kubernetes.RepairAccess;
 import dev.quorate.kubernetes.SecretReader;
+import dev.quorate.kubernetes.ShortNameDialer;
 import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.kubernetes.api.KubernetesClient;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -85,7 +86,7 @@ public final class KubernetesConnection implements AutoCloseable {
         try {
             var layout = readLayout();
             if (isTls(layout) && cluster.tls().isEmpty() && settings.tls().isEmpty()) {
-                throw refusal(cluster, askForTls(layout, "`kubernetes.tls-secret: ", "`kubernetes.password-secret: "));
+                throw refusal(cluster, SecretAdvice.forConfiguration(layout).askForTls());
             }
             return cluster.withEndpoints(layout.endpoints());
         } catch (KubernetesException e) {
@@ -100,21 +101,6 @@ public final class KubernetesConnection implements AutoCloseable {
         return layout.endpoints().stream().map(Url::scheme).anyMatch("https"::equals);
     }
 
-    /// The two prefixes begin a quoted option or key, up to its value.
-    public static String askForTls(StatefulSetLayout layout, String tlsPrefix, String passwordPrefix) {
-        var mounted = layout.mountedSecrets();
-        return "etcd in " + layout.name() + " uses TLS, and no certificates are named. Add " + tlsPrefix
-                + (mounted.size() == 1 ? mounted.getFirst() : "SECRET") + "`"
-                + (layout.wantsClientCertificate()
-                        ? "; that Secret needs etcd's CA, a client certificate and its key."
-                        : "; that Secret needs etcd's CA.")
-                + (mounted.isEmpty() ? "" : " Secrets that the pods mount: " + String.join(", ", mounted) + ".")
-                + layout.passwordHint()
-                        .map(hint ->
-                                " For the password, add " + passwordPrefix + hint.secret() + "/" + hint.key() + "`.")
-                        .orElse("");
-    }
-
     private static ConfigException refusal(ClusterSettings cluster, String text) {
         return new ConfigException(
                 TextEscaper.escapeLine("cluster " + cluster.inventory().name() + ": " + text));
@@ -124,18 +110,18 @@ public final class KubernetesConnection implements AutoCloseable {
         return settings.route().map(Route.PORT_FORWARD::equals).orElseGet(() -> !client.isInCluster());
     }
 
-    /// Adds the named Secrets and the port-forward to what is on this machine.
+    /// Adds the named Secrets and the way to etcd's port to what is on this machine.
     public EtcdAccess extend(EtcdAccess local) {
-        var tunnel = usesPortForward()
-                ? Optional.<SshTunnelPort>of(new PortForwardTunnel(
-                        client, settings.set().namespace(), PodHosts::podOf, pods::findPortForwardObstacle))
-                : Optional.<SshTunnelPort>empty();
+        SshTunnelPort tunnel = usesPortForward()
+                ? new PortForwardTunnel(
+                        client, settings.set().namespace(), PodHosts::podOf, pods::findPortForwardObstacle)
+                : new ShortNameDialer(settings.set(), System.getenv().containsKey("KUBERNETES_SERVICE_HOST"));
         return new EtcdAccess(
                 secrets.tls().or(local::tls),
                 secrets.login().or(local::login),
                 local.snapshotDirectory(),
                 local.loops(),
-                tunnel,
+                Optional.of(tunnel),
                 secrets);
     }
 

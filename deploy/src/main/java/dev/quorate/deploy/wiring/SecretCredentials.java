@@ -1,5 +1,6 @@
 package dev.quorate.deploy.wiring;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.KubernetesSettings;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ final class SecretCredentials implements EtcdAccess.RemoteCredentials {
     private static final Logger LOG = LoggerFactory.getLogger(SecretCredentials.class);
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
     private static final Duration FIRST_READ_DEADLINE = Duration.ofSeconds(30);
-    private static final List<String> USUAL_KEYS = List.of("ca.crt", "tls.crt", "tls.key");
+    private static final List<String> USUAL_KEYS = List.of(TlsSecret.USUAL_CA_KEY, "tls.crt", "tls.key");
 
     private final KubernetesSettings settings;
     private final SecretReader secrets;
@@ -105,6 +107,9 @@ final class SecretCredentials implements EtcdAccess.RemoteCredentials {
         var pems = new ArrayList<Entry>();
         var tls = settings.tls().orElse(null);
         if (tls != null) {
+            if (tls.ca().isPresent()) {
+                pems.add(readEntry(tls.ca().get()));
+            }
             for (var key : chooseKeys(tls)) {
                 pems.add(readEntry(new SecretKey(tls.name(), key)));
             }
@@ -119,13 +124,30 @@ final class SecretCredentials implements EtcdAccess.RemoteCredentials {
     }
 
     private List<String> chooseKeys(TlsSecret tls) throws KubernetesException {
+        if (!tls.keys().isEmpty()) {
+            return tls.keys();
+        }
+        if (tls.ca().isPresent()) {
+            return USUAL_KEYS.subList(1, USUAL_KEYS.size());
+        }
+        var present = listKeys(tls.name());
+        if (!present.contains("tls.crt")) {
+            return USUAL_KEYS.subList(0, 1);
+        }
+        if (!present.contains(TlsSecret.USUAL_CA_KEY)) {
+            throw new KubernetesException(
+                    KubernetesException.Kind.NOT_FOUND,
+                    "the Secret " + tls.name() + " has no ca.crt (it has " + Amounts.list(present) + ")",
+                    "Name the Secret that has etcd's CA with `--ca-secret`, or with `ca-secret` in the configuration.");
+        }
+        return USUAL_KEYS;
+    }
+
+    private Set<String> listKeys(String secret) throws KubernetesException {
         try {
-            if (!tls.keys().isEmpty()) {
-                return tls.keys();
-            }
-            return secrets.listKeys(tls.name()).contains("tls.crt") ? USUAL_KEYS : USUAL_KEYS.subList(0, 1);
+            return secrets.listKeys(secret);
         } catch (KubernetesException e) {
-            throw naming(tls.name(), e);
+            throw naming(secret, e);
         }
     }
 

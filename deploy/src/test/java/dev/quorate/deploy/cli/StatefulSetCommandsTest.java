@@ -104,6 +104,10 @@ final class StatefulSetCommandsTest {
         health --statefulset etcd prod                      | leave out the other name
         health --statefulset etcd --password-secret root    | takes SECRET/KEY
         health --statefulset etcd --tls-secret a --cacert b | cannot be combined with --cacert
+        health --statefulset etcd --ca-secret a --cacert b  | cannot be combined with --cacert
+        health --statefulset etcd --ca-secret a/b,c,d       | --ca-secret takes SECRET or SECRET/KEY
+        health --statefulset etcd --tls-secret a/b,c        | takes SECRET, SECRET/CA or SECRET/CA,CERT,KEY
+        health --statefulset e --tls-secret a/b --ca-secret c | takes SECRET or SECRET/CERT,KEY
         """)
     void a_wrong_flag_is_refused(String line, String complaint) {
         assertThat(run(ExitCode.USAGE, line + " --kubeconfig " + kubeconfig)).contains(complaint);

@@ -48,7 +48,7 @@ final class KubernetesSectionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        context: a                                    | busybox:1.37
+        context: a                                    | docker.io/library/busybox:1.37
         helper-image: "mirror.example:5000/a/tools:1" | mirror.example:5000/a/tools:1
         """)
     void a_configured_cluster_has_a_helper_image(String kubernetes, String image) {
@@ -66,6 +66,9 @@ final class KubernetesSectionTest {
         connect: ssh       | watch: true                         | write port-forward or direct
         container: Etcd    | watch: true                         | not a name of Kubernetes
         helper-image: Busy box | watch: true                     | not the name of an image
+        ca-secret: a/b/c   | watch: true                         | not a Secret; write SECRET or SECRET/KEY
+        ca-secret: a       | tls: {ca: ca.pem}                   | `kubernetes.ca-secret` names the certificates too
+        ca-secret: a       | endpoints: ["http://etcd-0.e:2379"] | remove ca-secret
         tls-secret: a/b/c  | watch: true                         | not a Secret
         tls-secret: a      | tls: {ca: ca.pem}                   | names the certificates too
         tls-secret: a      | endpoints: ["http://etcd-0.e:2379"] | remove tls-secret
@@ -79,6 +82,31 @@ final class KubernetesSectionTest {
         assertThat(ConfigurationFolder.in(temporary).complaint(yaml))
                 .contains(complaint)
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        tls-secret: client, ca-secret: certs | client certs
+        ca-secret: certs/ca.pem              | certs
+        """)
+    void the_ca_may_have_a_secret_of_its_own(String kubernetes, String secrets) {
+        var yaml = REST + "clusters:\n" + cluster("a", kubernetes, "endpoints: [\"https://etcd-0.e:2379\"]");
+        var cluster = ConfigurationFile.read(ConfigurationFolder.in(temporary).write(yaml))
+                .clusters()
+                .getFirst();
+        assertThat(cluster.kubernetes().orElseThrow().secretNames()).containsExactly(secrets.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        etcd-0.etcd       | no complaint
+        etcd-0.etcd.store | this endpoint is in a already
+        """)
+    void a_short_name_is_another_pod_in_another_namespace(String host, String complaint) {
+        var endpoints = "endpoints: [\"http://" + host + ":2379\"]";
+        var yaml = REST + "clusters:\n" + cluster("a", "connect: direct", endpoints)
+                + cluster("b", "connect: direct", endpoints).replace("namespace: store", "namespace: shop");
+        assertThat(ConfigurationFolder.in(temporary).complaint(yaml)).contains(complaint);
     }
 
     @ParameterizedTest

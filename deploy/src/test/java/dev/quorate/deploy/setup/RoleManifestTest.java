@@ -3,6 +3,7 @@ package dev.quorate.deploy.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.kubernetes.MountedCertificates;
 import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.runbooks.stage.Golden;
 import java.util.List;
@@ -40,7 +41,7 @@ final class RoleManifestTest {
                 "etcd-headless",
                 "etcd",
                 true,
-                List.of("server"),
+                MountedCertificates.NONE,
                 Optional.empty());
     }
 }

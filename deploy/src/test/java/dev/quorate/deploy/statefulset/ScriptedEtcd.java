@@ -2,6 +2,8 @@ package dev.quorate.deploy.statefulset;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
@@ -46,6 +48,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private final Map<String, EndpointView.Silence> silences = new ConcurrentHashMap<>();
     private List<Alarm> alarms = List.of();
     private List<Snapshot> snapshots = List.of();
+    private Vitals vitals = Vitals.NONE;
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -63,6 +66,11 @@ final class ScriptedEtcd implements SnapshotReader {
 
     void silence(EndpointView.Silence kind, String... pods) {
         Stream.of(pods).forEach(pod -> silences.put(pod, kind));
+    }
+
+    void loseNames() {
+        PODS.forEach(pod -> silences.put(pod, EndpointView.Silence.OTHER));
+        vitals = new Vitals(Credentials.NONE, new Contact.Unresolved("etcd-0.etcd"), Optional.empty(), List.of());
     }
 
     void start(String pod) {
@@ -158,7 +166,7 @@ final class ScriptedEtcd implements SnapshotReader {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return Vitals.NONE;
+        return vitals;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.StatefulSetName;
@@ -13,8 +14,10 @@ import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.SharedEventLoops;
+import dev.quorate.kubernetes.SecretKey;
 import dev.quorate.kubernetes.SecretReader;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
+import dev.quorate.kubernetes.api.KubernetesException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -76,23 +79,48 @@ final class SecretCredentialsTest {
         assertThat(client.key().name()).isEqualTo("key.pem in the Secret etcd");
     }
 
+    @Test
+    void the_ca_may_be_in_another_secret() throws IOException {
+        store("client", "tls.crt", "tls.key", "password");
+        storeIn("certs", "server", "ca.crt", "ca.key", "tls.crt", "tls.key");
+        assertThatThrownBy(naming("etcd")::read)
+                .isInstanceOfSatisfying(
+                        KubernetesException.class, e -> assertThat(e.instead()).contains("--ca-secret"));
+
+        var secrets = naming("etcd", TlsSecret.parseCa("certs"));
+        secrets.read();
+
+        var tls = secrets.tls().orElseThrow();
+        assertThat(tls.ca().read()).isEqualTo("server value of ca.crt");
+        assertThat(tls.client().orElseThrow().certificate().read()).isEqualTo("client value of tls.crt");
+        assertThat(redaction.redact("client value of tls.key")).doesNotContain("client value");
+    }
+
     private SecretCredentials naming(String tls) {
+        return naming(tls, Optional.empty());
+    }
+
+    private SecretCredentials naming(String tls, Optional<SecretKey> ca) {
         var settings = new KubernetesSettings(
                 new StatefulSetName("store", "etcd"),
                 new KubeconfigChoice(Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Optional.empty(),
-                TlsSecret.parse(tls),
+                TlsSecret.parse(tls, ca),
                 SecretLogin.parse(Optional.empty(), "etcd/password"),
                 Optional.empty());
         return new SecretCredentials(settings, new SecretReader(api, "store", clock), redaction, clock);
     }
 
     private void store(String version, String... keys) {
+        storeIn("etcd", version, keys);
+    }
+
+    private void storeIn(String secret, String version, String... keys) {
         var entries = Arrays.stream(keys).map(key -> {
             var value = (version + " value of " + key + "\n").getBytes(StandardCharsets.UTF_8);
             return "\"" + key + "\": \"" + Base64.getEncoder().encodeToString(value) + "\"";
         });
-        api.put("secrets/etcd", entries.collect(Collectors.joining(", ", "{\"data\": {", "}}")));
+        api.put("secrets/" + secret, entries.collect(Collectors.joining(", ", "{\"data\": {", "}}")));
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// The credentials for one cluster, and its snapshot directory, which no other cluster shares. Without `tls`, an
 /// `https` endpoint must present a certificate that the Java runtime trusts. With a `tunnel`, every connection
-/// goes through it, and closing the adapter closes it.
+/// that it carries goes through it, and closing the adapter closes it.
 public record EtcdAccess(
         Optional<Tls> tls,
         Optional<Login> login,

@@ -46,7 +46,8 @@ public final class EtcdHttpConnection implements AutoCloseable {
         var tls = Optional.of(endpoint)
                 .filter(url -> url.scheme().equals("https"))
                 .map(_ -> ((JdkSslContext) contextCache.context()).context());
-        var transport = tunnel.<EtcdHttpTransport>map(way -> new TunneledHttpTransport(way, endpoint, tls))
+        var transport = tunnel.filter(way -> way.carries(endpoint))
+                .<EtcdHttpTransport>map(way -> new TunneledHttpTransport(way, endpoint, tls))
                 .orElseGet(() -> DirectHttpTransport.of(tls, executor, within));
         return new EtcdHttpConnection(transport, endpoint, login.map(EtcdHttpConnection::basicAuthHeader), within);
     }

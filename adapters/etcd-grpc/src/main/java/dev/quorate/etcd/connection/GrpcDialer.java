@@ -65,7 +65,8 @@ public final class GrpcDialer implements AutoCloseable {
     }
 
     public NettyChannelBuilder channelBuilder(Url endpoint, Duration connectWithin) {
-        var builder = tunnel.map(way -> tunnelBuilder(way, endpoint))
+        var builder = findTunnel(endpoint)
+                .map(way -> tunnelBuilder(way, endpoint))
                 .orElseGet(() -> NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
                         .channelType(NioSocketChannel.class))
                 .eventLoopGroup(loops)
@@ -85,6 +86,10 @@ public final class GrpcDialer implements AutoCloseable {
         return builder;
     }
 
+    private Optional<SshTunnelPort> findTunnel(Url endpoint) {
+        return tunnel.filter(way -> way.carries(endpoint));
+    }
+
     /// The name is not resolved here. TLS checks the certificate against it.
     private static NettyChannelBuilder tunnelBuilder(SshTunnelPort tunnel, Url endpoint) {
         var far = tunnel.remoteUrl(endpoint);
@@ -94,7 +99,7 @@ public final class GrpcDialer implements AutoCloseable {
 
     /// jetcd can only connect directly. Behind a tunnel, its calls have to be led into this channel.
     Optional<ManagedChannel> openTunnelChannel(Url endpoint, Duration connectWithin) {
-        return tunnel.map(_ -> openChannel(endpoint, connectWithin));
+        return findTunnel(endpoint).map(_ -> openChannel(endpoint, connectWithin));
     }
 
     /// jetcd's client, for the calls that it gets right.

@@ -28,6 +28,10 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
 
     private static final int MAX_ANSWER_BYTES = 2048;
 
+    public PortProbe {
+        tunnel = tunnel.filter(way -> way.carries(url));
+    }
+
     private interface Exchange {
         Contact run(Socket socket) throws IOException;
     }

@@ -90,15 +90,34 @@ public final class BotLoginDetector implements Detector {
                         .at(bot, "etcd accepts my password, but then refuses the token that it gave me.")
                         .curedBy(new Cure.ByHand("Check that all members have the same --auth-token, and that their"
                                 + " clocks are right."));
-            case NOT_ROOT ->
-                LACKS_ROLE
-                        .at(bot, "My user " + user + " does not have etcd's role root.")
-                        .curedBy(new Cure.ByHand(
-                                "Grant the role as etcd's root user. Add your usual endpoint and certificate options.",
-                                "etcdctl --user=root user grant-role " + Formats.quoteForShell(user) + " root"));
+            case NOT_ROOT -> credentials.user().isPresent() ? explainMissingRole(user) : explainCommonName(user);
         };
         return found.shownBy(
                 Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."));
+    }
+
+    private static Finding explainMissingRole(String user) {
+        return LACKS_ROLE
+                .at(new Subject.Bot(), "My user " + user + " does not have etcd's role root.")
+                .curedBy(new Cure.ByHand(
+                        "Grant the role as etcd's root user. Add your usual endpoint and certificate options.",
+                        grantRoot(user)));
+    }
+
+    /// etcd gives the same answer for an unknown user as for one without the role.
+    private static Finding explainCommonName(String name) {
+        return LACKS_ROLE
+                .at(
+                        new Subject.Bot(),
+                        "The common name of my certificate, " + name + ", is no user of etcd, or lacks the role root.")
+                .curedBy(new Cure.ByHand(
+                        "Configure the certificate or the password of a user with the role root. If " + name
+                                + " is meant to be my user, grant it the role instead, with your usual options.",
+                        grantRoot(name)));
+    }
+
+    private static String grantRoot(String user) {
+        return "etcdctl --user=root user grant-role " + Formats.quoteForShell(user) + " root";
     }
 
     /// A password that was right before a restore may be wrong after it.

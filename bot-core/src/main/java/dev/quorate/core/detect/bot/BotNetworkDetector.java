@@ -132,10 +132,18 @@ public final class BotNetworkDetector implements Detector {
         if (names.isEmpty()) {
             return Optional.empty();
         }
+        var found = CANNOT_RESOLVE.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".");
+        var pod = lost.getFirst().seen().pod(lost.getFirst().host());
+        if (pod.isPresent()) {
+            return Optional.of(found.meaning("The name of a pod resolves only inside its Kubernetes cluster, and only"
+                            + " while the headless Service " + pod.get().set().service() + " selects that pod. "
+                            + BOT_FAULT_NOTE)
+                    .curedBy(new Cure.ByHand("Write `connect: port-forward` under `kubernetes` in my configuration,"
+                            + " and restart me. That needs no DNS, but my Role must allow pods/portforward.")));
+        }
         var others = lost.getFirst().others().stream().anyMatch(ObservedMember::isAnswering);
-        return Optional.of(CANNOT_RESOLVE
-                .at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".")
-                .meaning(others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
+        return Optional.of(found.meaning(
+                        others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
                 .curedBy(new Cure.ByHand(
                         "Test the name on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the"
                                 + " address into my endpoints.",

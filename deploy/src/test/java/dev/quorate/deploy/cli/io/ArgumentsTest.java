@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ArgumentsTest {
     private static final Optional<Path> FILE = Optional.of(Path.of("q.yaml"));
     private static final String ETCD = "--endpoints --inventory --certs --cacert --cert --key --user --password-file"
-            + " --statefulset --namespace --context --kubeconfig --container --tls-secret --password-secret";
+            + " --statefulset --namespace --context --kubeconfig --container --tls-secret --ca-secret"
+            + " --password-secret";
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
