@@ -42,6 +42,7 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
@@ -128,7 +129,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var store = parts.store();
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
-        notifier = new Notifier(store.outbox(), clock);
+        var inventories = parts.clusters().stream().map(cluster -> cluster.reader().inventory());
+        notifier = new Notifier(store.outbox(), clock, Inventory.podNamesOf(inventories));
         endpointChooser = EndpointChooser.forClusters(
                 parts.clusters().stream().map(ClusterPorts::reader).toList());
         recorder = new RunRecorder(

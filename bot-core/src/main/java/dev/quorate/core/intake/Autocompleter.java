@@ -78,10 +78,12 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     /// endpoints.
     private static Stream<CompletionItem> memberCandidates(RunQueue queue) {
         var members = queue.lastMembers();
-        return members.isEmpty()
+        var names = queue.inventory().podNames();
+        var all = members.isEmpty()
                 ? queue.inventory().endpoints().stream()
                         .map(endpoint -> CompletionItem.of(endpoint.address().value()))
                 : members.stream().map(member -> toCandidate(member, members));
+        return all.map(item -> new CompletionItem(names.shorten(item.value()), names.shorten(item.label())));
     }
 
     private static CompletionItem toCandidate(Member member, List<Member> all) {

@@ -3,6 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
@@ -82,9 +83,10 @@ public final class CardButtons {
                             card.now().abort().replace("`", "").replace('\n', ' '));
         }
         var planRiskText = new PlanRiskText(card.plan());
-        return pointToWarnings(card.plan().typedRemarks())
+        var risks = pointToWarnings(card.plan().typedRemarks())
                 + planRiskText.describeLoss("will be").map(loss -> loss + " ").orElse("")
                 + planRiskText.describeIrreversible().replace("`", "");
+        return PodNames.of(card.plan()).shorten(risks);
     }
 
     /// A dialog is too small for the warnings themselves.

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Remark;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +55,11 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Rem
                 parts,
                 isWarning,
                 remarks.stream().distinct().collect(Collectors.toMap(remark -> remark, _ -> end)));
+    }
+
+    CardRow withPodNames(PodNames names) {
+        var shortened = parts.stream().map(part -> part.withPodNames(names)).toList();
+        return new CardRow(names.shorten(label), shortened, isWarning, quotes);
     }
 
     CardRow truncate(int most) {

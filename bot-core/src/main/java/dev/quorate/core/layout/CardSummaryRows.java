@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.HealthText;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
@@ -28,11 +29,17 @@ record CardSummaryRows(Card card) {
     private static final int MAX_VOTES = 6;
 
     List<CardRow> rows() {
-        return switch (card.state()) {
+        var rows = switch (card.state()) {
             case WAITING -> rowsWhileWaiting();
             case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> rowsWhileRunning();
             case DONE, FAILED, DENIED, EXPIRED, VOID -> rowsWhenOver();
         };
+        return withPodNames(rows);
+    }
+
+    private List<CardRow> withPodNames(List<CardRow> rows) {
+        var names = PodNames.of(plan());
+        return rows.stream().map(row -> row.withPodNames(names)).toList();
     }
 
     /// Returns the line below the title: what the plan waits for, or how far it is.
@@ -52,7 +59,7 @@ record CardSummaryRows(Card card) {
             var standing = card.mark().isUndo() ? Math.min(card.verified(), at) : card.verified();
             return Line.of(CardSymbols.progressBar(standing, steps) + " "
                     + (card.mark().isUndo() ? "Undoing phase " : "Phase ") + (phases.indexOf(phase) + 1) + " of "
-                    + phases.size() + ": " + phase.title());
+                    + phases.size() + ": " + PodNames.of(plan()).shorten(phase.title()));
         }
         if (card.last().startsWith(Card.OLDER_RECORD_PREFIX)) {
             return Line.of("I cannot tell how much of the plan ran.");
@@ -71,7 +78,7 @@ record CardSummaryRows(Card card) {
     List<CardRow> lossAndRiskRows() {
         var rows = new ArrayList<>(announcedLossRows());
         rows.addAll(riskRows());
-        return rows;
+        return withPodNames(rows);
     }
 
     private Optional<Remark> findRemark(Remark.Kind kind) {
@@ -113,6 +120,7 @@ record CardSummaryRows(Card card) {
         var showsLoss = facts.stream().anyMatch(row -> row.label().equals(DATA_LOSS_LABEL));
         return plan().typedRemarks().all().stream()
                 .filter(remark -> !remark.isWarning() && !shown.contains(remark))
+                .filter(remark -> remark.kind() != Remark.Kind.POD_NAMES)
                 .filter(remark -> shown.stream().noneMatch(cause -> explains(cause, remark)))
                 .map(remark -> Line.fromProse(showsLoss ? loss.withoutRecoveryLoss(remark.text()) : remark.text()))
                 .toList();

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
@@ -184,14 +185,17 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         var plan = card.plan();
         var details = new ArrayList<DetailRow>();
         var rows = new PhaseRows(card);
+        var names = PodNames.of(plan);
         for (var phase : PlanPhase.of(plan)) {
             var steps =
                     IntStream.rangeClosed(phase.first(), phase.last()).boxed().toList();
-            details.add(new DetailRow(rows.rowOf(phase), steps));
+            details.add(new DetailRow(rows.rowOf(phase).withPodNames(names), steps));
         }
         var summary = new CardSummaryRows(card);
         if (summary.isBeforeFirstChange()) {
-            summary.notesBelow(facts).forEach(note -> details.add(new DetailRow(new CardRow("Note", note), List.of())));
+            summary.notesBelow(facts).stream()
+                    .map(note -> new CardRow("Note", note).withPodNames(names))
+                    .forEach(note -> details.add(new DetailRow(note, List.of())));
         }
         return details;
     }

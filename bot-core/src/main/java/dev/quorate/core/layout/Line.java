@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,6 +97,17 @@ public record Line(List<Span> spans) {
                     : line.appendSpan(parts[at], at % 2 == 1 ? Style.CODE : Style.PLAIN);
         }
         return line;
+    }
+
+    /// Returns the line with pods under their own names.
+    Line withPodNames(PodNames names) {
+        return new Line(spans.stream()
+                .map(span -> switch (span.style()) {
+                    case PLAIN, BOLD -> new Span(names.shorten(span.text()), span.style());
+                    case CODE -> new Span(names.shortenCommand(span.text()), span.style());
+                    case BLOCK, TIME, RELATIVE -> span;
+                })
+                .toList());
     }
 
     /// Styles URLs as code, for chats that turn every URL outside of code into a link.

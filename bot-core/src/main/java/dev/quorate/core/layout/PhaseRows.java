@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunState;
@@ -100,7 +101,8 @@ public record PhaseRows(Card card) {
                 .flatMap(step -> step.effects().host().stream())
                 .distinct()
                 .toList();
-        return hosts.size() == 1 && plan.title().contains(hosts.getFirst().value());
+        return hosts.size() == 1
+                && plan.title().contains(PodNames.of(plan).shorten(hosts.getFirst().value()));
     }
 
     /// Whether the step is marked as having no way back.

@@ -70,6 +70,7 @@ public record Card(
     public static Card of(RunProgress progress, Url via) {
         var request = progress.request();
         var abort = progress.choices().contains("abort") ? HaltedRunText.describeAbort(progress) : "";
+        var names = PodNames.of(request.plan());
         return new Card(
                 progress.run(),
                 request,
@@ -77,10 +78,10 @@ public record Card(
                 progress.mark(),
                 progress.verified(),
                 progress.votes(),
-                progress.statusInOneLine(),
+                names.shorten(progress.statusInOneLine()),
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
                 via,
-                new Now(Optional.of(progress.quorum()), progress.stopAsked(), abort.strip()));
+                new Now(Optional.of(progress.quorum()), progress.stopAsked(), names.shorten(abort.strip())));
     }
 }

@@ -21,22 +21,23 @@ public final class PlanPlainText {
         var lines = new StringJoiner("\n");
         lines.add(plan.title() + " - observed " + Utc.clock(plan.observedAt()));
         addBody(plan, lines);
-        return lines.toString();
+        return PodNames.of(plan).shorten(lines.toString());
     }
 
     /// Every command and every file, step by step.
     public static String listCommands(Card card) {
         var plan = card.plan();
+        var names = PodNames.of(plan);
         var lines = new StringJoiner("\n");
         for (var number = 1; number <= plan.steps().size(); number++) {
             var step = plan.step(number);
             lines.add(" " + number + " " + step.title());
-            lines.add("     before: " + step.before().words());
+            lines.add("     before: " + names.shorten(step.before().words()));
             Commands.of(plan, step, card.via())
                     .forEach(command -> lines.add("     $ " + command.replace("\n", "\n       ")));
             lines.add("     after (within " + Amounts.duration(Duration.ofSeconds(step.waitSeconds()))
                     + (step.getsData() ? " of the last progress): " : "): ")
-                    + step.after().words());
+                    + names.shorten(step.after().words()));
         }
         return lines.toString();
     }

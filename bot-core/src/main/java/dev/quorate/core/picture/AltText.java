@@ -50,7 +50,7 @@ final class AltText {
         for (var memberState : List.of(MemberState.DOWN, MemberState.LEARNER, MemberState.LEARNER_DOWN)) {
             var who = IntStream.range(0, timeline.rows().size())
                     .filter(row -> column.cells().get(row) == memberState)
-                    .mapToObj(row -> timeline.rows().get(row))
+                    .mapToObj(row -> timeline.label(timeline.rows().get(row)))
                     .collect(Collectors.joining(" and "));
             if (!who.isEmpty()) {
                 named.add(who + " " + memberState.description());

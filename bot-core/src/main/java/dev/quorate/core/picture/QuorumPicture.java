@@ -179,7 +179,7 @@ public final class QuorumPicture {
                         .filter(other -> other.startsWith(host + ":"))
                         .count()
                 == 1;
-        return buildLane(isAlone ? host : place, (from, to, point) -> {
+        return buildLane(timeline.label(isAlone ? host : place), (from, to, point) -> {
             var memberState = point.stateAt(place);
             return new Segment(from, to, memberState.fillStyle(), List.of(memberState.label()));
         });

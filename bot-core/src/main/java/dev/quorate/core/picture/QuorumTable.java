@@ -15,7 +15,8 @@ public final class QuorumTable {
                 .map(place -> place.replaceFirst(":\\d+$", ""))
                 .toList();
         var names = hosts.stream().distinct().count() == hosts.size() ? hosts : timeline.rows();
-        var table = new ArrayList<>(List.of(toRow("When", names, "Cluster")));
+        var labels = names.stream().map(timeline::label).toList();
+        var table = new ArrayList<>(List.of(toRow("When", labels, "Cluster")));
         for (var column : timeline.columns()) {
             table.add(toRow(
                     AltText.describeStepRange(column),

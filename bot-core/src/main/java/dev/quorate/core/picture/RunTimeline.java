@@ -1,5 +1,6 @@
 package dev.quorate.core.picture;
 
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -40,6 +41,11 @@ record RunTimeline(RunProgress progress, List<TimelinePoint> moments, List<Strin
 
     Plan plan() {
         return progress.plan();
+    }
+
+    /// Returns a row, or its host, as people read it.
+    String label(String row) {
+        return PodNames.of(plan()).shorten(row);
     }
 
     List<TimelineColumn> columns() {

@@ -50,7 +50,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// Writes from an aborted recovery lie set aside. It is repeated when the run ends.
         STRANDED_WRITES(""),
         /// The rebuilt cluster will still lack the data that was lost, so this run does not close the break.
-        LOSS_STAYS_OPEN(WARNING_LABEL);
+        LOSS_STAYS_OPEN(WARNING_LABEL),
+        /// `host` is the DNS name of a pod, and the plan calls such pods by their own names. The card leaves it out.
+        POD_NAMES("");
 
         private final String label;
 

@@ -46,6 +46,9 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
         if (planned instanceof Plan plan && !planRequest.preview()) {
             planned = new SnapshotSpaceGuard(disk).requireSpace(plan, seen);
         }
+        if (planned instanceof Plan plan) {
+            planned = cluster.inventory().podNames().addTo(plan);
+        }
         return new Attempt(planned, complete);
     }
 }

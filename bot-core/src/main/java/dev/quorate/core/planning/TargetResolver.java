@@ -41,7 +41,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
         return switch (typed) {
             case Ask.ForName _ -> typed;
             case Ask.ForAddress(var address) ->
-                new Ask.ForAddress(names.resolveAlias(address).orElse(address));
+                new Ask.ForAddress(resolveAlias(address).orElse(address));
             case Ask.ForMember(var target) -> new Ask.ForMember(resolve(target));
             case Ask.ForMembers(var targets) -> {
                 var all = new ArrayList<Target>();
@@ -53,7 +53,8 @@ public record TargetResolver(HostNames names, ClusterState seen) {
         };
     }
 
-    private Target resolve(Target typed) throws InterruptedException {
+    private Target resolve(Target word) throws InterruptedException {
+        var typed = findPod(word.word()).map(pod -> new Target(pod.value())).orElse(word);
         var host = resolveHost(typed);
         if (!(seen.health() instanceof ClusterHealth.Clear health)
                 || health.members().stream().anyMatch(member -> member.name().equalsIgnoreCase(typed.word()))) {
@@ -121,11 +122,25 @@ public record TargetResolver(HostNames names, ClusterState seen) {
     }
 
     private Target resolveHost(Target typed) throws InterruptedException {
-        return names.resolveAlias(new Address(typed.word()))
+        return resolveAlias(new Address(typed.word()))
                 .or(() -> findEndpoint(typed).filter(this::isOnlyOnHost).map(Url::address))
                 .filter(host -> !namesOtherMember(typed, host))
                 .map(host -> new Target(host.value()))
                 .orElse(typed);
+    }
+
+    private Optional<Address> resolveAlias(Address word) throws InterruptedException {
+        var pod = findPod(word.value());
+        return pod.isPresent() ? pod : names.resolveAlias(word);
+    }
+
+    /// Messages call a pod by its own name, also one that is left only in the member list.
+    private Optional<Address> findPod(String word) {
+        var listed = seen.health() instanceof ClusterHealth.Clear health
+                ? health.members().stream().map(Member::address)
+                : Stream.<Address>empty();
+        var podNames = names.configured().podNames();
+        return podNames.findPod(word, Stream.concat(listed, endpoints().map(Url::address)));
     }
 
     /// A member's own name may be the name of another member's host. Then the runbook decides.

@@ -3,6 +3,8 @@ package dev.quorate.core.recording;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -26,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends notices to the chat of a place. A live chat gets them immediately. A chat that can be unreachable, and users
-/// of other bots, get them through the outbox. A failing chat never fails a run.
+/// of other bots, get them through the outbox. A failing chat never fails a run. Pods get their own names here.
 public final class Notifier {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -38,8 +40,10 @@ public final class Notifier {
 
     private final Outbox outbox;
     private final Clock clock;
+    private final PodNameShortener shortener;
 
-    public Notifier(Outbox outbox, Clock clock) {
+    public Notifier(Outbox outbox, Clock clock, PodNames podNames) {
+        shortener = new PodNameShortener(podNames);
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -142,8 +146,14 @@ public final class Notifier {
     List<Outbox.Outgoing> outboxEntries(List<Place> places, List<Notice> notices) {
         return places.stream()
                 .filter(this::usesOutbox)
-                .flatMap(place -> notices.stream().map(notice -> new Outbox.Outgoing(place, notice)))
+                .flatMap(place -> notices.stream().map(notice -> toOutgoing(place, notice)))
                 .toList();
+    }
+
+    /// A script at a terminal reads from which address a log line comes.
+    private Outbox.Outgoing toOutgoing(Place place, Notice notice) {
+        return new Outbox.Outgoing(
+                place, isLive(place) ? shortener.shorten(notice) : shortener.shortenWithSource(notice));
     }
 
     private boolean usesOutbox(Place place) {
@@ -178,7 +188,7 @@ public final class Notifier {
             }
             case ChatPort.Live live -> showLive(live, place, notice);
             case ChatPort.Queued queued -> {
-                outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+                outbox.put(clock.now(), List.of(toOutgoing(place, notice)));
                 wakeSender(queued);
             }
             case ChatPort other -> throw unknownChatKind(other);
@@ -198,7 +208,7 @@ public final class Notifier {
             }
         }
         if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
-            queued.tellUnstored(place, incident);
+            queued.tellUnstored(place, (Notice.Incident) shortener.shorten(incident));
         }
     }
 
@@ -255,7 +265,7 @@ public final class Notifier {
     /// leadership. The delivered message then counts as interrupted, and the next leader reports that.
     private void forwardToOtherBots(Place place, Notice notice) {
         try {
-            outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+            outbox.put(clock.now(), List.of(toOutgoing(place, notice)));
         } catch (AuditRecord.StoreException e) {
             LOG.warn("not told in {} at other bots: {}", place.room(), notice.text(), e);
         }
@@ -270,9 +280,9 @@ public final class Notifier {
         }
     }
 
-    private static void showLive(ChatPort.Live chat, Place place, Notice notice) {
+    private void showLive(ChatPort.Live chat, Place place, Notice notice) {
         try {
-            chat.showNotice(place, notice);
+            chat.showNotice(place, shortener.shorten(notice));
         } catch (RuntimeException e) {
             LOG.error("{} did not take a notice for {}", place.chat(), place.room(), e);
         }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +29,8 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
     BotHealthWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
         this.room = room;
         this.sharedParts = sharedParts;
-        var notifier = new IncidentNotifier("bot/" + room.name(), "", List.of(room.name()), Set.of(), sharedParts);
+        var notifier = new IncidentNotifier(
+                "bot/" + room.name(), "", List.of(room.name()), Set.of(), PodNames.NONE, sharedParts);
         faultEscalator = new FaultEscalator(notifier, this, sharedParts.pollInterval());
     }
 

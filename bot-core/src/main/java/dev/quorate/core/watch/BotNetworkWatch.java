@@ -3,6 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -68,7 +69,8 @@ final class BotNetworkWatch {
 
         RoomWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
             clusters = room.clusters();
-            var notifier = new IncidentNotifier(room.name(), "", List.of(room.name()), room.groups(), sharedParts);
+            var notifier = new IncidentNotifier(
+                    room.name(), "", List.of(room.name()), room.groups(), PodNames.NONE, sharedParts);
             faultEscalator = new FaultEscalator(notifier, this, settings.every());
         }
 

@@ -81,7 +81,8 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         faultDiagnoser = new FaultDiagnoser(cluster, sharedParts, background);
         alerts = new FiringAlertStore(name(), around);
         var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
-        incidentNotifier = new IncidentNotifier(name().value(), name().value(), inventory.rooms(), onCall, sharedParts);
+        incidentNotifier = new IncidentNotifier(
+                name().value(), name().value(), inventory.rooms(), onCall, inventory.podNames(), sharedParts);
         hosts = new HostWatch(cluster, sharedParts, incidentNotifier, phase);
         faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.pollInterval());
     }

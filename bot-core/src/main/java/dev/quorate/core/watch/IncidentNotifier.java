@@ -7,6 +7,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
@@ -61,6 +62,7 @@ final class IncidentNotifier {
             String cluster,
             List<String> rooms,
             Set<String> onCallGroups,
+            PodNames podNames,
             Watch.SharedParts sharedParts) {
         this.storeKey = storeKey;
         this.cluster = cluster;
@@ -69,7 +71,7 @@ final class IncidentNotifier {
         environment = sharedParts.around();
         hasStore = sharedParts.settings().hasStore();
         var names = peopleOnCall().map(Person::name).sorted().toList();
-        incidents = new IncidentTracker(sharedParts.recorder(), storeKey, cluster, this.rooms, names);
+        incidents = new IncidentTracker(sharedParts.recorder(), storeKey, cluster, this.rooms, names, podNames);
     }
 
     /// The topics that have a notice, or an open incident.

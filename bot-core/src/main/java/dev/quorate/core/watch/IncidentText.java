@@ -12,6 +12,8 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.watch.alert.AlertText;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -76,11 +78,12 @@ final class IncidentText {
     }
 
     /// What the audit record and the pager get.
-    static IncidentEvent.Diagnosed toDiagnosedEvent(FaultExplanation found) {
-        var report = found.report();
+    static IncidentEvent.Diagnosed toDiagnosedEvent(FaultExplanation found, PodNames podNames) {
+        var shortener = new PodNameShortener(podNames);
+        var report = shortener.shorten(found.report());
         var nextStep = found.nextStep().isEmpty()
                 ? report.buttons().stream().findFirst().map(command -> "Say `" + command + "`.")
-                : Optional.of(Report.of(found.nextStep()).text());
+                : Optional.of(shortener.shorten(Report.of(found.nextStep())).text());
         return new IncidentEvent.Diagnosed(
                 report.rows().getFirst().text(),
                 findCause(report).orElse(""),

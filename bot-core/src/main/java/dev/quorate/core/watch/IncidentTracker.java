@@ -2,8 +2,10 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Instant;
@@ -17,7 +19,12 @@ import java.util.Optional;
 /// - `source`: as in [IncidentRecorder#sourceOf]
 /// - `people`: the names of those who are called
 record IncidentTracker(
-        IncidentRecorder recorder, String source, String cluster, List<String> rooms, List<String> people) {
+        IncidentRecorder recorder,
+        String source,
+        String cluster,
+        List<String> rooms,
+        List<String> people,
+        PodNames podNames) {
 
     /// Beyond this, only a call adds a diagnosis, and a fault that returns is a new incident.
     private static final int MAX_EVENTS = 500;
@@ -45,7 +52,7 @@ record IncidentTracker(
                 .orElseGet(() -> recorder.openIncident(
                         new IncidentEvent.Opened(cluster, message.topic().name(), rooms, message.returned())));
         var isCall = fault.callsPeople() && message.times() == 1 && !incident.hasCalledWith(message.id());
-        var diagnosis = IncidentText.toDiagnosedEvent(found);
+        var diagnosis = IncidentText.toDiagnosedEvent(found, podNames);
         var isNew =
                 incident.diagnosis().filter(last -> isAlike(last, diagnosis)).isEmpty();
         if (isNew && (isCall || incident.entries().size() < MAX_EVENTS)) {
@@ -68,8 +75,15 @@ record IncidentTracker(
                 .isPresent();
         if (last.filter(now::isLike).isEmpty()
                 && (isCall || endsOutage || incident.entries().size() < MAX_EVENTS)) {
-            recorder.addEvent(incident.id(), now);
+            recorder.addEvent(incident.id(), withPodNames(now));
         }
+    }
+
+    /// The post-mortem shows these words as they are recorded.
+    private IncidentEvent.Assessed withPodNames(IncidentEvent.Assessed assessment) {
+        var faults = assessment.faults().stream()
+                .map(one -> new IncidentFault(one.code(), one.host(), one.role(), podNames.shorten(one.summary())));
+        return new IncidentEvent.Assessed(assessment.service(), assessment.quorum(), faults.toList());
     }
 
     private Optional<Incident> reopen(PostedNotice message) {
@@ -92,6 +106,6 @@ record IncidentTracker(
 
     Optional<Incident> closeIncident(IncidentTopic topic, Instant since, String state) {
         return findOpen(topic)
-                .flatMap(incident -> recorder.addEvent(incident.id(), new IncidentEvent.Closed(since, state)));
+                .flatMap(incident -> recorder.addEvent(incident.id(), new IncidentEvent.Closed(since, podNames.shorten(state))));
     }
 }

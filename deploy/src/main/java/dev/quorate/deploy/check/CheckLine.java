@@ -6,6 +6,8 @@ import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +58,11 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
 
     public static CheckLine fail(String what, String instead) {
         return new CheckLine(Level.FAIL, what, instead);
+    }
+
+    public CheckLine withPodNames(PodNames names) {
+        return new CheckLine(
+                level, names.shorten(what), names.shorten(instead), new PodNameShortener(names).shorten(causes));
     }
 
     public boolean isFailure() {

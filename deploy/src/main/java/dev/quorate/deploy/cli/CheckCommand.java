@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.CheckRunner;
 import dev.quorate.deploy.check.ClusterDiagnosisCheck;
@@ -18,6 +19,7 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.lint.HostFileLinter;
 import dev.quorate.deploy.lint.LiveCluster;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import dev.quorate.deploy.wiring.SystemResolver;
 import java.nio.file.Path;
@@ -154,7 +156,8 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
                 }
                 lines.addAll(new HostFileLinter(live).lint(files));
             }
-            return lines;
+            var names = Inventory.podNamesOf(clusters.stream().map(ConnectedCluster::inventory));
+            return lines.stream().map(line -> line.withPodNames(names)).toList();
         }
     }
 

@@ -58,8 +58,10 @@ public record CheckUpgradeCommand(
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
             var answer = new UpgradeInspector(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
-            var json = toCheckLines(connected, answer).stream().map(line -> line.toJson(now));
-            streams.print(given.wantsJson(), json.toList(), List.of(UpgradeCheckText.of(seen, to, answer)));
+            var names = cluster.inventory().podNames();
+            var json = toCheckLines(connected, answer).stream()
+                    .map(line -> line.withPodNames(names).toJson(now));
+            streams.print(given.wantsJson(), json.toList(), List.of(names.shorten(UpgradeCheckText.of(seen, to, answer))));
             exit = answer instanceof UpgradeVerdict.Ready || answer instanceof UpgradeVerdict.AlreadyUpgraded
                     ? exit
                     : ExitCode.BAD;

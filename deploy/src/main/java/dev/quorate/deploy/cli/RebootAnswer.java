@@ -7,6 +7,7 @@ import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootReason;
 import dev.quorate.core.detect.reboot.RebootVerdict;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.question.RebootText;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +20,7 @@ sealed interface RebootAnswer {
     record UnknownHost(Report report) implements RebootAnswer {}
 
     /// The answer for one cluster.
-    record Judged(RebootText text, Report report) implements RebootAnswer {
+    record Judged(RebootText text, Report report, PodNames names) implements RebootAnswer {
         RebootVerdict verdict() {
             return text.verdict();
         }
@@ -32,7 +33,7 @@ sealed interface RebootAnswer {
         }
 
         String firstReason() {
-            return text.describe(verdict().reasons().getFirst());
+            return names.shorten(text.describe(verdict().reasons().getFirst()));
         }
     }
 
@@ -46,7 +47,7 @@ sealed interface RebootAnswer {
         switch (this) {
             case UnknownHost _ ->
                 json.put("answer", "unknown-host").putNull("cluster").putNull("host");
-            case Judged(var text, _) -> {
+            case Judged(var text, _, var names) -> {
                 var verdict = text.verdict();
                 json.put("answer", verdict.isYes() ? "yes" : "no")
                         .put("cluster", text.seen().name().value())
@@ -55,7 +56,7 @@ sealed interface RebootAnswer {
                         .forEach(reason -> reasons.addObject()
                                 .put("code", reason.code().id())
                                 .put("blocks", verdict.isBlockedBy(reason))
-                                .put("text", text.describe(reason)));
+                                .put("text", names.shorten(text.describe(reason))));
             }
         }
         return FindingsJson.add(json, report().findings());

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.detect.reboot.RebootReason;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -125,6 +126,7 @@ final class RebootInquiry {
         var verdict = doubt.map(judged::with).orElse(judged);
         var text = new RebootText(allowsUnchecked ? verdict.allowingUnchecked() : verdict, seen);
         var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
-        return new RebootAnswer.Judged(text, text.toReport(planner));
+        var names = cluster.inventory().podNames();
+        return new RebootAnswer.Judged(text, new PodNameShortener(names).shorten(text.toReport(planner)), names);
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
@@ -114,7 +115,7 @@ record StandaloneQuestionRunner(
 
     private void print(ClusterAnswer answer) {
         var now = clock.now();
-        var report = answer.report();
+        var report = new PodNameShortener(answer.cluster().inventory().podNames()).shorten(answer.report());
         var json = JsonNodeFactory.instance
                 .objectNode()
                 .put("at", now.toString())

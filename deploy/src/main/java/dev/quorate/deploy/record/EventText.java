@@ -4,6 +4,7 @@ import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 record EventText(Plan plan, Optional<Duration> took, Duration total) {
     /// Returns one line per line of a host's journal, and one line for any other event.
     List<String> lines(RunEvent event) {
-        return switch (event) {
+        var all = switch (event) {
             case RunEvent.Heard output -> hostOutputLines(output);
             case RunEvent.Spilled(var last, var slice) -> {
                 var lines = new ArrayList<>(hostOutputLines(last));
@@ -31,6 +32,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             }
             default -> List.of(describe(event));
         };
+        return all.stream().map(PodNames.of(plan)::shorten).toList();
     }
 
     private static List<String> hostOutputLines(RunEvent.Heard event) {

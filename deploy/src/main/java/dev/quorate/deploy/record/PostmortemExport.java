@@ -5,6 +5,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.port.store.AuditRecord;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A post-mortem with its evidence: what the rooms read, and each plan with all its events.
-public record PostmortemExport(Postmortem document, List<Appendix> appendices) {
+public record PostmortemExport(Postmortem document, List<Appendix> appendices, PodNames names) {
     private static final Logger LOG = LoggerFactory.getLogger(PostmortemExport.class);
 
     /// `seals` may return nothing, and the export then names no hash.
@@ -47,7 +48,10 @@ public record PostmortemExport(Postmortem document, List<Appendix> appendices) {
         var summary = source.read(id);
         var appendices = new ArrayList<>(List.of(describeMessages(summary)));
         summary.runs().forEach(run -> appendices.add(describeRun(run, source)));
-        return new PostmortemExport(Postmortem.of(summary), appendices);
+        var names = summary.runs().stream()
+                .map(run -> PodNames.of(run.run().plan()))
+                .reduce(PodNames.NONE, PodNames::and);
+        return new PostmortemExport(Postmortem.of(summary), appendices, names);
     }
 
     /// Tells the story of the run's incident, if it has one that can be read, with the evidence of this run only.
@@ -66,16 +70,17 @@ public record PostmortemExport(Postmortem document, List<Appendix> appendices) {
         appendices.add(describeRun(run, source));
         var gravest =
                 during.stream().max((one, other) -> Incident.BY_GRAVITY.compare(one.incident(), other.incident()));
-        return new PostmortemExport(gravest.map(Postmortem::of).orElseGet(() -> Postmortem.of(run)), appendices);
+        var document = gravest.map(Postmortem::of).orElseGet(() -> Postmortem.of(run));
+        return new PostmortemExport(document, appendices, PodNames.of(run.run().plan()));
     }
 
     /// `mask` hides secrets.
     public List<String> toMarkdown(UnaryOperator<String> mask) {
-        return PostmortemMarkdown.toLines(document, appendices, mask);
+        return PostmortemMarkdown.toLines(document, appendices, text -> names.shorten(mask.apply(text)));
     }
 
     public List<String> toHtml(UnaryOperator<String> mask) {
-        return PostmortemPage.render(document, appendices, mask).lines().toList();
+        return PostmortemPage.render(document, appendices, mask, names).lines().toList();
     }
 
     private static Appendix describeMessages(IncidentSummary summary) {

@@ -2,6 +2,7 @@ package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
@@ -86,7 +87,7 @@ public final class RunHistory {
                                 event.entry(),
                                 findStep(event.entry().event()),
                                 event.entry().event() instanceof RunEvent.Verified proof
-                                        ? line.replace(EventText.describeEvidence(proof), "")
+                                        ? line.replace(PodNames.of(plan).shorten(EventText.describeEvidence(proof)), "")
                                         : line)))
                 .toList();
     }

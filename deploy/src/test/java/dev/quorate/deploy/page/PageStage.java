@@ -62,6 +62,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -92,8 +93,12 @@ final class PageStage implements WatchStatus, AutoCloseable {
 
     /// Each cluster has three members, and is bound to the room given here.
     PageStage(Map<String, String> rooms) {
+        this(rooms, (name, time) -> new SimulatedCluster(name, 3, time));
+    }
+
+    PageStage(Map<String, String> rooms, BiFunction<ClusterName, SettableClock, SimulatedCluster> simulation) {
         new TreeMap<>(rooms).forEach((name, room) -> {
-            var cluster = new SimulatedCluster(new ClusterName(name), 3, clock);
+            var cluster = simulation.apply(new ClusterName(name), clock);
             clusters.put(name, new HeldCluster(cluster));
             inventories.put(name, cluster.inventory(List.of(room)));
         });

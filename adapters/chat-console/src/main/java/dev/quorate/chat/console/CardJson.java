@@ -8,6 +8,7 @@ import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Forecast;
@@ -58,8 +59,8 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
                 .with("observed", plan.observedAt().toString())
                 .with("asker", plan.ask().asker())
                 .with("reason", plan.ask().reason().orElse(""))
-                .withTexts("remarks", plan.remarks())
-                .with("window", plan.forecast().window().orElse(""))
+                .withTexts("remarks", plan.remarks().stream().map(this::shorten).toList())
+                .with("window", shorten(plan.forecast().window().orElse("")))
                 .withObjects("steps", stepsJson());
     }
 
@@ -105,7 +106,7 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
         return PlanPhase.of(plan).stream()
                 .flatMap(phase -> IntStream.rangeClosed(phase.first(), phase.last())
                         .mapToObj(number -> stepJson(plan.step(number), forecast.row(number))
-                                .put("phase", phase.title())))
+                                .put("phase", shorten(phase.title()))))
                 .toList();
     }
 
@@ -116,10 +117,14 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
                 .with("risk", step.risk().word())
                 .with("target", step.target())
                 .with("quorum", quorumJson(row))
-                .with("undo", step.undo().words())
+                .with("undo", shorten(step.undo().words()))
                 .with("pointOfNoReturn", step.pointOfNoReturn())
                 .withTexts("commands", Commands.of(card.request().plan(), step, card.via()))
                 .node();
+    }
+
+    private String shorten(String text) {
+        return PodNames.of(card.plan()).shorten(text);
     }
 
     private static ObjectNode quorumJson(Forecast.Row row) {

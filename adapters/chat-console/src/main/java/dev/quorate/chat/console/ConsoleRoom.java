@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -53,8 +54,16 @@ final class ConsoleRoom {
             json.render(notice, markShown(card.run())).forEach(this::broadcast);
             trackOpenCard(card, new CardJson(card, json));
         } else {
-            json.render(notice, false).forEach(this::broadcast);
+            json.render(notice, false).forEach(line -> broadcast(addPodName(line)));
         }
+    }
+
+    /// A line of a pod's log has the pod's DNS name as its `host`, and gets its own name as `pod`.
+    private ObjectNode addPodName(ObjectNode line) {
+        var host = line.path("host").asText();
+        var card = host.isEmpty() ? null : open.get(new RunId(line.path("run").asText()));
+        var pod = card == null ? host : PodNames.of(card.card().card().plan()).shorten(host);
+        return pod.equals(host) ? line : line.put("pod", pod);
     }
 
     /// Relays a client's message to the other clients. It is not kept: what matters comes back as a notice.

@@ -74,7 +74,8 @@ record ClusterPage(
         }
     }
 
-    record EvidenceRow(String at, String text) {}
+    /// `text` is a string, or verbatim if it is quoted.
+    record EvidenceRow(String at, Object text) {}
 
     record SnapshotRow(
             String file, String age, String size, String revision, Badge badge, String facts, List<String> remarks) {}
@@ -155,7 +156,9 @@ record ClusterPage(
                 RichText.of(finding.summary()),
                 finding.evidence().stream()
                         .limit(MAX_EVIDENCE)
-                        .map(item -> new EvidenceRow(Utc.clock(item.at()), item.text()))
+                        .map(item -> new EvidenceRow(
+                                Utc.clock(item.at()),
+                                item.quoted() ? new PageTemplates.Verbatim(item.text()) : item.text()))
                         .toList(),
                 finding.meaning().isEmpty() ? List.of() : List.of(RichText.of(finding.meaning())),
                 NextStep.forFinding(finding, cluster));

@@ -4,6 +4,7 @@ import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.http.HttpReply;
 import dev.quorate.http.Routes;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
+/// Pods get their own names here too.
 final class PageTemplates {
 
     private static final List<String> TEMPLATE_NAMES =
@@ -26,14 +28,17 @@ final class PageTemplates {
             "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self';"
                     + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
+    /// A value in which a pod keeps its DNS name, such as a quoted log line.
+    record Verbatim(String text) {}
+
     private final Map<String, Template> templates = new HashMap<>();
     private final String style = readResource("style.css");
     private final String script = readResource("refresh.js");
     private final String assetVersion = Fingerprint.sha256(style + script).substring(0, 8);
     private final String icon = readResource("icon.svg");
 
-    PageTemplates(SecretMask secretMask) {
-        var compiler = newCompiler(secretMask);
+    PageTemplates(SecretMask secretMask, PodNames names) {
+        var compiler = newCompiler(secretMask, names);
         for (var page : TEMPLATE_NAMES) {
             Mustache.TemplateLoader loader = part -> new StringReader(
                     readResource((part.equals("page") ? page : part) + ".html").strip());
@@ -41,15 +46,24 @@ final class PageTemplates {
         }
     }
 
-    private static Mustache.Compiler newCompiler(UnaryOperator<String> mask) {
+    private static Mustache.Compiler newCompiler(UnaryOperator<String> mask, PodNames names) {
         return Mustache.compiler()
                 .emptyStringIsFalse(true)
+                .withFormatter(value -> format(value, names))
                 .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(mask.apply(text))));
     }
 
+    private static String format(Object value, PodNames names) {
+        return switch (value) {
+            case Verbatim(var text) -> text;
+            case RichText.Part code -> names.shortenCommand(code.text());
+            default -> names.shorten(value.toString());
+        };
+    }
+
     /// Fills a template that is a whole file, and so has the styles and the icon inside it.
-    static String renderFile(String template, Object page, UnaryOperator<String> mask) {
-        return newCompiler(mask)
+    static String renderFile(String template, Object page, UnaryOperator<String> mask, PodNames names) {
+        return newCompiler(mask, names)
                 .withLoader(
                         part -> new StringReader(readResource(part + ".html").strip()))
                 .compile(readResource(template + ".html"))

@@ -2,6 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.postmortem.Appendix;
 import dev.quorate.core.postmortem.Postmortem;
@@ -39,8 +40,10 @@ public final class PostmortemPage {
     }
 
     /// `mask` hides secrets in every text from the record.
-    public static String render(Postmortem document, List<Appendix> appendices, UnaryOperator<String> mask) {
-        return PageTemplates.renderFile("postmortem", new PostmortemPage(mask).toView(document, appendices), mask);
+    public static String render(
+            Postmortem document, List<Appendix> appendices, UnaryOperator<String> mask, PodNames names) {
+        var page = new PostmortemPage(mask).toView(document, appendices);
+        return PageTemplates.renderFile("postmortem", page, mask, names);
     }
 
     private View toView(Postmortem document, List<Appendix> appendices) {

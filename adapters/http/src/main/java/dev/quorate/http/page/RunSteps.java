@@ -54,7 +54,7 @@ final class RunSteps {
     }
 
     /// The page wraps a command between its words, because a browser would also wrap it after the `--` of an option.
-    record ShellCommand(List<String> words) {}
+    record ShellCommand(List<PageTemplates.Verbatim> words) {}
 
     /// The last lines, the oldest first. `earlier` counts those that are left out, and is empty if none is.
     record Log(List<LogLine> lines, String earlier) {}
@@ -116,7 +116,9 @@ final class RunSteps {
     private List<ShellCommand> listCommands(int number) {
         return Commands.of(card.plan(), card.plan().step(number), card.via()).stream()
                 .map(command -> command.replaceFirst("(?s)\n.*", " [the file's content is shown only in the chat]"))
-                .map(command -> new ShellCommand(List.of(command.split(" ", -1))))
+                .map(command -> new ShellCommand(Stream.of(command.split(" ", -1))
+                        .map(PageTemplates.Verbatim::new)
+                        .toList()))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.FormData;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.NetworkDeadline;
@@ -89,7 +90,7 @@ public final class WebSite {
                 List.of(URI.create(settings.address().base()).getHost()));
         pageAuthenticator = new PageAuthenticator(settings, sessions);
         secretMask = new SecretMask(sources.redaction());
-        templates = new PageTemplates(secretMask);
+        templates = new PageTemplates(secretMask, Inventory.podNamesOf(settings.clusters().stream()));
         index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
         incidents = new IncidentIndex(sources.texts().incidents(), secretMask, sources.clock());
         people = settings.people();
@@ -115,7 +116,7 @@ public final class WebSite {
 
     /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
     public static Routes standbyRoutes() {
-        var templates = new PageTemplates(new SecretMask(new Redactor()));
+        var templates = new PageTemplates(new SecretMask(new Redactor()), PodNames.NONE);
         Routes.Handler away = call -> retryReply(
                 templates,
                 call,

@@ -132,7 +132,10 @@ public final class BotNetworkDetector implements Detector {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        var found = CANNOT_RESOLVE.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".");
+        var spelled = names.stream()
+                .map(name -> KubernetesAccessDetector.spellOut(name, lost.getFirst().seen()))
+                .toList();
+        var found = CANNOT_RESOLVE.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(spelled) + ".");
         var pod = lost.getFirst().seen().pod(lost.getFirst().host());
         if (pod.isPresent()) {
             return Optional.of(found.meaning("The name of a pod resolves only inside its Kubernetes cluster, and only"

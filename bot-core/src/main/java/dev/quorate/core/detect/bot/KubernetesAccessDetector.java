@@ -41,6 +41,11 @@ public final class KubernetesAccessDetector implements Detector {
                 || !findHiddenPods(seen).isEmpty();
     }
 
+    /// Returns a DNS name for a sentence that is about that name. Messages shorten that of a pod unless it is quoted.
+    public static String spellOut(String dnsName, ClusterState seen) {
+        return isStatefulSet(seen) ? '"' + dnsName + '"' : dnsName;
+    }
+
     public static List<HostView.Unreached> findHiddenPods(ClusterState seen) {
         return seen.hosts().stream()
                 .filter(HostView.Unreached.class::isInstance)

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
@@ -124,12 +125,14 @@ public final class CertificateMismatchDetector implements Detector {
     private static Finding wrongNamesFinding(ObservedMember member, MemberCertificate used, String dialed) {
         var names = used.facts().names().isEmpty()
                 ? "no address"
-                : Formats.sanitizeName(String.join(", ", used.facts().names()));
+                : KubernetesAccessDetector.spellOut(
+                        Formats.sanitizeName(String.join(", ", used.facts().names())), member.seen());
+        var missing = KubernetesAccessDetector.spellOut(dialed, member.seen());
         return WRONG_NAMES
                 .on(
                         member.host(),
-                        describeCertificate(member, used) + " is for " + names + " and not for " + dialed + ".")
-                .curedBy(adviseReissue(member, used, "that also names " + dialed));
+                        describeCertificate(member, used) + " is for " + names + " and not for " + missing + ".")
+                .curedBy(adviseReissue(member, used, "that also names " + missing));
     }
 
     private static Optional<Finding> checkPeerCa(ObservedMember member) {
@@ -163,7 +166,8 @@ public final class CertificateMismatchDetector implements Detector {
                         member.host(),
                         describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
                 .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
-                .curedBy(adviseReissue(member, used, "for " + member.host()));
+                .curedBy(adviseReissue(
+                        member, used, "for " + KubernetesAccessDetector.spellOut(member.host().value(), member.seen())));
     }
 
     /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
@@ -209,7 +213,8 @@ public final class CertificateMismatchDetector implements Detector {
         var summary = "The other members refuse the certificate of " + member.host()
                 + peer.map(file -> ", " + file.name()).orElse("") + ".";
         var words = isStranger
-                ? "Have a certificate signed that names the address " + member.host()
+                ? "Have a certificate signed that names the address "
+                        + KubernetesAccessDetector.spellOut(member.host().value(), seen)
                         + ", or let DNS resolve that address to a name that it has."
                 : "Their logs give the reason after \"rejected connection\". Compare the certificate with"
                         + " their --peer-cert-allowed-cn and --peer-crl-file, and with the address that the member"

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -56,15 +57,16 @@ public final class DnsFailureCause implements HostCause {
         var words = "On " + at + ", repair DNS or put that name into /etc/hosts, until this prints its address.";
         return new StartLog(lines).find(LOOKUP_ERROR_LINE).flatMap(line -> {
             var name = line.group(1);
+            var spelled = KubernetesAccessDetector.spellOut(name, host.seen());
             var finding = UNRESOLVED
-                    .on(at, "etcd on " + at + " cannot resolve the name " + name + ".")
+                    .on(at, "etcd on " + at + " cannot resolve the name " + spelled + ".")
                     .shownBy(line.toEvidence())
                     .meaning(HostCures.DATA_IS_FINE)
                     .curedBy(new Cure.ByHand(words, "getent hosts -- " + name))
                     .curedBy(isRunning || !host.hasWal() ? List.of() : List.of(start));
             return new LoggedFaultCheck(host)
                     .confirmFinding(
-                            line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
+                            line.line(), finding, "etcd on " + at + " could not resolve the name " + spelled + ".");
         });
     }
 

@@ -70,7 +70,10 @@ final class TranscriptFormatter {
         return switch (line.kind()) {
             case "card" -> List.of();
             case "plan" -> formatCard(line, text);
-            case "journal" -> withTimestamp(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
+            case "journal" -> {
+                var source = line.text("pod").isEmpty() ? line.text("host") : line.text("pod");
+                yield withTimestamp(line, "| " + source + " " + line.text("unit") + ": " + text);
+            }
             case "said" -> withTimestamp(line, line.text("who") + "> " + text);
             case "refusal" -> withTimestamp(line, (line.flag("hint") ? "" : "refusal: ") + splitOffAdvice(line, text));
             case "error" -> withTimestamp(line, "error: " + text);
