@@ -2,10 +2,11 @@
 # The lab's options. `up` sets them, and the state directory keeps them until `down`.
 
 flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm statefulset)
+charts=(etcd-io milvus bitnami-8 apisix groundhog2k cloudpirates kamaji)
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
-  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='' [bastion]='')
+  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='' [bastion]='' [chart]='')
 
 choose() { # the arguments of `up`
   local given=""
@@ -15,7 +16,7 @@ choose() { # the arguments of `up`
       --tls | --static | --auth | --dns | --load | --old-systemd) choice[${1#--}]=yes ;;
       --dns-endpoints) choice[dns]=endpoints ;;
       --discovery) choice[static]=no ;;
-      --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on | --bastion)
+      --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on | --bastion | --chart)
         (($# > 1)) || refuse "deploy/lab up $1 needs a value; see deploy/lab help"
         choice[${1#--}]=$2
         shift
@@ -30,14 +31,25 @@ choose() { # the arguments of `up`
     shift
   done
   ! is_statefulset || choose_nodes "$given"
+  [[ -z ${choice[chart]} ]] || choose_chart
   refuse_bad_choices
 }
 
 choose_nodes() { # GIVEN-HOSTS
   [[ ${1:-4} == 4 && ${choice[spare]} == [01] && ${choice[static]} != no && ${choice[dns]}${choice[old-systemd]} == nono ]] \
     && [[ -z ${choice[members]}${choice[disk]}${choice[bot-on]}${choice[bastion]} ]] \
-    || refuse "The flavor statefulset has four nodes, and takes only --tls, --auth, --load and --etcd."
+    || refuse "The flavor statefulset has four nodes, and takes only --tls, --auth, --load, --etcd and --chart."
   choice[hosts]=4 choice[spare]=1
+}
+
+choose_chart() {
+  is_statefulset || refuse "deploy/lab up --chart needs --flavor statefulset."
+  need_one_of chart "${charts[@]}"
+  if [[ ${choice[chart]} == kamaji ]]; then
+    choice[tls]=yes
+  elif has_tls || has_auth; then
+    refuse "The chart ${choice[chart]} has neither --tls nor --auth."
+  fi
 }
 
 refuse_bad_choices() {
@@ -121,6 +133,7 @@ recall_choices() {
 choices_in_words() {
   local words="${choice[hosts]} --flavor ${choice[flavor]} --suite ${choice[suite]}"
   [[ -z ${choice[etcd]} ]] || words+=" --etcd ${choice[etcd]}"
+  [[ -z ${choice[chart]} ]] || words+=" --chart ${choice[chart]}"
   [[ ${choice[tls]} == no ]] || words+=" --tls"
   ! has_auth || words+=" --auth"
   [[ ${choice[dns]} != yes ]] || words+=" --dns"

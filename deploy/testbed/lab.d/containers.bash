@@ -41,19 +41,21 @@ etcd_image() { echo "localhost/etcd:v${choice[etcd]}"; }
 # As on real hosts, etcd and etcdutl are only in the image. etcdctl also stays on the host, for the lab's own commands.
 make_images() { # LAYER
   mkdir -p "$1/usr/share/images"
-  pack_image "$1/usr/share/images/etcd.tar" "$(etcd_image)" null "$1" usr/bin/{etcd,etcdctl,etcdutl}
+  image_command='["etcd"]' pack_image "$1/usr/share/images/etcd.tar" "$(etcd_image)" null "$1" usr/bin/{etcd,etcdctl,etcdutl}
   rm "$1"/usr/bin/{etcd,etcdutl}
   # A device with these numbers is a whiteout: the overlay hides the file below it.
   mknod "$1/usr/bin/etcd" c 0 0
   mknod "$1/usr/bin/etcdutl" c 0 0
 }
 
+# A caller may set `image_command`, as JSON, and `image_path`.
 pack_image() { # FILE NAME ENTRYPOINT-AS-JSON FOLDER PATH...
   local draft=$1.d
   mkdir -p "$draft"
   tar --create --file="$draft/layer.tar" --directory="$4" "${@:5}"
-  printf '{"os":"linux","architecture":"%s","config":{"Entrypoint":%s,"Env":["PATH=/usr/bin"]},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}' \
-    "$(dpkg --print-architecture)" "$3" "$(sha256sum <"$draft/layer.tar" | cut -c1-64)" >"$draft/config.json"
+  printf '{"os":"linux","architecture":"%s","config":{"Entrypoint":%s,"Cmd":%s,"Env":["PATH=%s"]},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}' \
+    "$(dpkg --print-architecture)" "$3" "${image_command:-null}" "${image_path:-/usr/bin}" \
+    "$(sha256sum <"$draft/layer.tar" | cut -c1-64)" >"$draft/config.json"
   printf '[{"Config":"config.json","RepoTags":["%s"],"Layers":["layer.tar"]}]' "$2" >"$draft/manifest.json"
   tar --create --file="$1" --directory="$draft" manifest.json config.json layer.tar
   rm -r "$draft"

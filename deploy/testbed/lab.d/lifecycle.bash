@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The commands `up` and `down`.
+# The commands `up`, `reinstall` and `down`.
 
 marker=.quorate-lab
 
@@ -126,11 +126,35 @@ bring_up() {
   # A host that reaches discovery after the cluster is full becomes a proxy, so these hosts boot last.
   for host in $(all_hosts); do ! is_proxy "$host" || power_on "$host"; done
   await_hosts "$started"
+  open_for_clients
+  say "hosts up: ${choice[hosts]}, in $(since "$started"); configuration in $state/quorate.yaml"
+  say "next: deploy/lab break $(label_of_member $((choice[members] > 1 ? 2 : 1))) wipe    or look around: deploy/lab ssh node1"
+}
+
+open_for_clients() {
   ! has_auth || enable_authentication
   remember_choices
   [[ ${choice[load]} == no ]] || start_load
-  say "hosts up: ${choice[hosts]}, in $(since "$started"); configuration in $state/quorate.yaml"
-  say "next: deploy/lab break $(label_of_member $((choice[members] > 1 ? 2 : 1))) wipe    or look around: deploy/lab ssh node1"
+}
+
+# Gives the running nodes a new, empty StatefulSet. The bot's store goes too, because it describes the old cluster.
+lab_reinstall() { # [CHOICE...]
+  local etcd started
+  started=$(now_ms)
+  lock
+  etcd=$(need_kubernetes && echo "${choice[etcd]}")
+  choose --flavor statefulset --etcd "$etcd" "$@"
+  is_statefulset && [[ ${choice[etcd]} == "$etcd" ]] || refuse "deploy/lab reinstall takes only --chart, --tls, --auth and --load."
+  kill_cgroup load
+  uninstall_statefulset
+  rm -f "$(load_log)" "$state"/{given-up,quorate.db*}
+  if has_tls; then make_certificates_of_lab; fi
+  ! has_auth || draw_password
+  write_configuration
+  install_statefulset
+  await_members
+  open_for_clients
+  say "etcd is installed again, in $(since "$started"); configuration in $state/quorate.yaml"
 }
 
 write_keys() {

@@ -13,6 +13,11 @@ spec:
   selector: {app: etcd}
   ports: [{name: client, port: 2379}, {name: peer, port: 2380}]
 ---
+apiVersion: v1
+kind: Service
+metadata: {name: etcd-clients}
+spec: {clusterIP: None, selector: {app: etcd}, ports: [{name: client, port: 2379}]}
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: etcd}
@@ -57,7 +62,7 @@ spec:
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --advertise-client-urls=@SCHEME@://$(POD).@DOMAIN@:2379
             - --initial-advertise-peer-urls=@SCHEME@://$(POD).@DOMAIN@:2380
-            - --initial-cluster=etcd-0=@SCHEME@://etcd-0.@DOMAIN@:2380,etcd-1=@SCHEME@://etcd-1.@DOMAIN@:2380,etcd-2=@SCHEME@://etcd-2.@DOMAIN@:2380
+            - --initial-cluster=@MEMBERS@
             - --initial-cluster-state=new
             - --cert-file=/tls/tls.crt # with TLS
             - --key-file=/tls/tls.key # with TLS

@@ -55,9 +55,9 @@ break_pod_by_remove_member() {
 
 # The original stays inside member/, so that whoever sets the data aside takes it along, and `heal` then restores nothing.
 garble() { # FILE OFFSET [BYTES]
-  local member=${1%/*/*}
-  [[ -f $1 && ! -e $member/intact ]] || fail "$pod has no intact data"
-  (cd "$member" && mkdir intact && cp --archive --parents "${1#"$member"/}" intact/)
+  local data=${1%/data/*}/data
+  [[ -f $1 && ! -e $data/member/intact ]] || fail "$pod has no intact data"
+  (cd "$data" && mkdir member/intact && cp --archive --parents "${1#"$data"/}" member/intact/)
   head -c "${3:-$(($(stat -c %s "$1") - $2))}" /dev/zero | tr '\0' '\252' | dd of="$1" oflag=seek_bytes seek="$2" conv=notrunc status=none
 }
 
@@ -71,8 +71,8 @@ break_pod_by_damage_database() {
 break_pod_by_damage_wal() {
   local disk logs
   disk=$(disk_of_pod)
-  logs=("$disk"/data/member/wal/*.wal)
-  crash_after "$1" garble "${logs[-1]}" 400 100
+  logs=$(compgen -G "$disk/data/wal/*.wal" || compgen -G "$disk/data/member/wal/*.wal") || fail "$pod has no write-ahead log"
+  crash_after "$1" garble "$(sort <<<"$logs" | tail -n 1)" 400 100
   say "$pod: some entries of the write-ahead log are overwritten"
 }
 
@@ -127,6 +127,7 @@ break_pod_by_missing_image() {
 
 break_pod_by_stuck_rollout() {
   [[ $pod == etcd-2 ]] || refuse "A rollout begins with the last pod: deploy/lab break etcd-2 stuck-rollout"
+  [[ -z ${choice[chart]} ]] || refuse "The fault stuck-rollout needs the lab's own StatefulSet, without --chart."
   has_bad_flag statefulset/etcd \
     || change patch statefulset etcd --type=json --patch="[{\"op\": \"add\", \"path\": \"/spec/template/spec/containers/0/args\", \"value\": [\"$bad_flag\"]}]"
   say "the template has the flag $bad_flag now; $pod cannot start, and the rollout stops there"
@@ -163,7 +164,7 @@ mend_pod() { # MEMBER
   disk=$(disk_of_pod)
   [[ ! -d $disk.away ]] || mv --no-target-directory "$disk.away" "$disk"
   if [[ -d $disk/data/member/intact ]]; then
-    cp --archive "$disk"/data/member/intact/*/* "$disk/data/member/$(ls "$disk/data/member/intact")/"
+    cp --archive "$disk"/data/member/intact/* "$disk/data/"
     rm -r "$disk/data/member/intact"
   fi
   # A new pod has the template's image, and does not wait for kubelet's back-off.

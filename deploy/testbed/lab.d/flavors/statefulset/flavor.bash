@@ -9,6 +9,8 @@ engine_data=/var/lib/containerd
 source "$parts/flavors/statefulset/control-plane.bash"
 # shellcheck source=pods.bash
 source "$parts/flavors/statefulset/pods.bash"
+# shellcheck source=charts.bash
+source "$parts/flavors/statefulset/charts.bash"
 # shellcheck source=faults.bash
 source "$parts/flavors/statefulset/faults.bash"
 

@@ -6,7 +6,7 @@ pod_domain=etcd.store.svc.cluster.local
 # These replace the lab's functions for members on hosts.
 label_of_member() { echo "etcd-$(($1 - 1))"; }
 address_of_member() { echo "$(label_of_member "$1").$pod_domain"; }
-advertised_host() { address_of_member "$1"; }
+advertised_host() { echo "$(label_of_member "$1").$(member_domain)"; }
 configured_host() { address_of_member "$1"; }
 writable_hosts() { seq 1 "${choice[members]}"; }
 listed_members() { writable_hosts; }
@@ -18,10 +18,7 @@ member_number() { # POD
 }
 
 etcd_pids() { # MEMBER
-  local host pid
-  for host in $(all_hosts); do
-    for pid in $(pids_in "$(cgroup_of "node$host")"); do echo "/proc/$pid/cmdline"; done
-  done | xargs --no-run-if-empty grep -lszxe "--name=$(label_of_member "$1")" | cut -d/ -f3 || true
+  "$parts/etcd-of-pod" "$(cgroup_of .)" "$(label_of_member "$1")"
 }
 
 etcdctl_in_host() { # MEMBER ARGUMENT...
@@ -41,17 +38,42 @@ install_statefulset() {
   local host
   change create namespace store
   change label namespace store pod-security.kubernetes.io/enforce=restricted
-  if has_tls; then
-    make_certificate "$state/etcd-server" etcd "DNS:*.$pod_domain,DNS:localhost,IP:127.0.0.1" serverAuth,clientAuth
-    make_tls_secret etcd-server "$state/etcd-server"
-    make_tls_secret etcd-client "$state/bot"
-  fi
+  if has_tls; then make_tls_secrets; fi
   ! has_auth || change create secret generic etcd-root --from-literal="password=$(<"$(password_file)")"
   await nodes_are_ready || fail "Not all nodes are ready after $wait_seconds s; see $(directory_of 1)/console.log"
-  { for host in $(all_hosts); do volume_manifest "$host"; done; etcd_manifests; } | change apply --filename=-
+  prepare_chart
+  for host in $(all_hosts); do volume_manifest "$host"; done | change apply --filename=-
+  etcd_manifests >"$state/etcd.yaml"
+  # As Helm 4 does, so that a later change by somebody else can conflict with it.
+  change apply --server-side --field-manager=helm --filename="$state/etcd.yaml"
   for host in $(writable_hosts); do
     await pod_is_ready "$host" || fail "$(label_of_member "$host") is not ready after $wait_seconds s: $(kubectl get pods --no-headers)"
   done
+}
+
+# Deletes the namespace and all data. The nodes and the control plane stay.
+uninstall_statefulset() {
+  local host
+  has_processes kubernetes/kube-apiserver || start_api_server
+  for host in $(all_hosts); do kill_cgroup "slow$host"; revive_node "$host"; done
+  change delete namespace store --ignore-not-found --timeout="${wait_seconds}s"
+  change delete persistentvolumes --all --timeout="${wait_seconds}s"
+  for host in $(all_hosts); do
+    rm -rf "$(disks_of "$host")"/etcd{,.away}
+    mkdir "$(disks_of "$host")/etcd"
+  done
+}
+
+make_tls_secrets() {
+  make_certificate "$state/etcd-server" etcd "DNS:*.$pod_domain,DNS:localhost,IP:127.0.0.1" serverAuth,clientAuth
+  make_tls_secret etcd-server "$state/etcd-server"
+  if [[ ${choice[chart]} == kamaji ]]; then
+    make_certificate "$state/root" root DNS:root clientAuth
+    change create secret tls etcd-client --cert="$state/root.pem" --key="$state/root.key"
+    change create secret generic etcd-ca --from-file=ca.crt="$state/ca.pem"
+  else
+    make_tls_secret etcd-client "$state/bot"
+  fi
 }
 
 make_tls_secret() { # NAME FILE-WITHOUT-ENDING
@@ -73,12 +95,6 @@ spec:
 YAML
   is_spare "$1" || echo "  claimRef: {namespace: store, name: data-$(label_of_member "$1")}"
   echo ---
-}
-
-etcd_manifests() {
-  local without_tls='/# with TLS$/d'
-  ! has_tls || without_tls=
-  sed -e "$without_tls" -e "s|@IMAGE@|$(etcd_image)|; s|@SCHEME@|$(scheme)|g; s|@DOMAIN@|$pod_domain|g" "$parts/flavors/statefulset/etcd.yaml"
 }
 
 status_of_pods() { # true when Kubernetes and every member are healthy

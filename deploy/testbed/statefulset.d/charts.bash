@@ -1,0 +1,108 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
+# One story for each shape of `deploy/lab up --chart`. Each begins with a new cluster, which nobody has adapted to the bot.
+
+chart_stories=(chart-etcd-io chart-milvus chart-bitnami-8 chart-apisix chart-groundhog2k chart-cloudpirates chart-kamaji)
+
+# The members' short names resolve only in their own namespace, and the bot is outside it.
+story_chart_etcd_io() {
+  sed -i 's/kubernetes: {/&connect: direct, /' "$state/quorate.yaml"
+  start_bot_and_listen
+  repairs_as_installed wipe data-wiped
+  compgen -G "$state/node2/disk/engine/disks/etcd/data/wal/*.wal" >/dev/null || wrong 'the new member has no log in its --wal-dir.'
+}
+
+story_chart_milvus() {
+  expect_no_finding bitnami-deletes-data
+  expect "$(answer_to 'check reboot node2')" '^Yes, you can reboot node2'
+  repairs_as_installed wipe data-wiped
+}
+
+# The template is that of Milvus, but this image's hook removes the member.
+story_chart_bitnami_8() {
+  local before
+  allow_repairs
+  before=$(list_pods; list_members)
+  request_plan 'restart member etcd-1'
+  approve_plan
+  [[ $ended != 'done' ]] || wrong 'the plan has run a hook that removes the member.'
+  expect "$answer" 'prestop\.sh'
+  [[ $(list_pods; list_members) == "$before" ]] || wrong 'a pod was stopped, or a member has lost its id.'
+  [[ $ended != needs-person ]] || follow_run bob "abort $plan"
+}
+
+# The script repairs an empty volume by itself. It hides the crash on a damaged database, and the pod keeps running.
+story_chart_apisix() { repairs_as_installed damage-database "$hidden_crash"; }
+
+story_chart_groundhog2k() {
+  allow_repairs
+  kubectl get roles -o json | jq 'del(.items[].rules[] | select(.resources == ["configmaps"]))' | kubectl replace -f - >/dev/null
+  await finds ''
+  check_setup
+  expect "$checked" 'ConfigMap.*etcd-settings|etcd-settings.*ConfigMap'
+  ! grep 'replace member. would work' <<<"$checked" || wrong 'check promises a repair without the settings.'
+  kubectl apply -f "$work/init/quorate-role.yaml" >/dev/null
+  repairs_as_installed wipe data-wiped
+}
+
+story_chart_cloudpirates() {
+  repairs_as_installed wipe data-wiped
+  lab break etcd-0 fill-quota >/dev/null
+  await has_no_ready_pod
+  await finds_among quota-exceeded
+  expect "$answer" 'outage'
+  expect_no_blame_on_slowness
+  run_plan 'free space'
+  await is_healthy
+  diagnose
+  expect_no_blame_on_slowness
+}
+
+story_chart_kamaji() {
+  await finds ''
+  allow_repairs
+  check_setup
+  expect "$checked" 'OrderedReady'
+  expect "$checked" 'publishNotReadyAddresses|not ready'
+}
+
+hidden_crash=down-cause-unknown
+
+repairs_as_installed() { # FAULT CODE
+  local before
+  allow_repairs
+  check_setup
+  expect "$checked" '^ *ok .*`replace member` would work'
+  expect "$checked" '^ *ok .*`restart members` would work'
+  lab break etcd-1 "$1" >/dev/null
+  await finds "$2"
+  expect "$answer" 'replace member etcd-1'
+  expect_pod_names "$answer"
+  replace etcd-1
+  expect_pod_names "$card$answer"
+  await is_healthy
+  before=$(list_pods)
+  run_plan 'restart members'
+  [[ -z $(comm -12 <(say "$before") <(list_pods)) ]] || wrong 'a pod was not restarted.'
+  # As `helm upgrade` does. It fails if somebody else has taken over a field.
+  kubectl apply --server-side --field-manager=helm -f "$state/etcd.yaml" >/dev/null
+}
+
+# Sets `checked` to what `quorate check` prints.
+check_setup() {
+  checked=$("$program" check --config "$state/quorate.yaml" 2>&1) || true
+  note "quorate check:"$'\n'"$checked"
+}
+
+# A URL, and etcd's own lines, may have the DNS name.
+expect_pod_names() { ! grep -E '(^|[ `])etcd-[0-2]\.etcd' <<<"$1" || wrong 'a pod is called by its DNS name.'; } # TEXT
+
+expect_no_finding() { # CODE, also as a note
+  diagnose
+  jq -es --arg code "$1" 'all(.[].findings[]?; .code != $code)' "$work/diagnosis.json" >/dev/null || wrong "$1 is a false warning: $answer"
+}
+
+expect_no_blame_on_slowness() { ! grep -iw slow <<<"$answer" || wrong 'the diagnosis blames slowness for a full database.'; }
+
+has_no_ready_pod() { [[ $(kubectl get pods -o 'jsonpath={.items[*].status.containerStatuses[0].ready}') != *true* ]]; }
+
+list_members() { lab etcdctl etcd-0 member list; }
