@@ -56,6 +56,9 @@ uninstall_statefulset() {
   local host
   has_processes kubernetes/kube-apiserver || start_api_server
   for host in $(all_hosts); do kill_cgroup "slow$host"; revive_node "$host"; done
+  # Otherwise a script that ignores TERM would use up its grace period.
+  change delete statefulsets --all --cascade=orphan
+  change delete pods --all --now
   change delete namespace store --ignore-not-found --timeout="${wait_seconds}s"
   change delete persistentvolumes --all --timeout="${wait_seconds}s"
   for host in $(all_hosts); do
