@@ -120,7 +120,7 @@ bring_up() {
   done
   for host in "${makers[@]}"; do wait "$host" || fail "A host could not be made; deploy/lab down removes what there is."; done
   write_known_hosts
-  write_configuration
+  write_configuration "$state"
   after_hosts
   await_members
   # A host that reaches discovery after the cluster is full becomes a proxy, so these hosts boot last.
@@ -137,7 +137,7 @@ open_for_clients() {
   [[ ${choice[load]} == no ]] || start_load
 }
 
-# Gives the running nodes a new, empty StatefulSet. The bot's store goes too, because it describes the old cluster.
+# Gives the running nodes a new, empty StatefulSet. The bot gets a new store, or it would miss the old cluster's data.
 lab_reinstall() { # [CHOICE...]
   local etcd started
   started=$(now_ms)
@@ -147,10 +147,10 @@ lab_reinstall() { # [CHOICE...]
   is_statefulset && [[ ${choice[etcd]} == "$etcd" ]] || refuse "deploy/lab reinstall takes only --chart, --tls, --auth and --load."
   kill_cgroup load
   uninstall_statefulset
-  rm -f "$(load_log)" "$state"/{given-up,quorate.db*}
+  rm -f "$(load_log)" "$state/given-up"
   if has_tls; then make_certificates_of_lab; fi
   ! has_auth || draw_password
-  write_configuration
+  write_configuration "$(mktemp -d "$state/store.XXXX")"
   install_statefulset
   await_members
   open_for_clients
@@ -170,12 +170,12 @@ write_known_hosts() {
   done >"$state/known_hosts"
 }
 
-write_configuration() {
+write_configuration() { # STORE-DIRECTORY
   local others
   others=$(listed is_no_member '"%s": {}')
   {
     echo "# Written by deploy/lab up, gone with deploy/lab down."
-    echo "store: sqlite:$state/quorate.db"
+    echo "store: sqlite:$1/quorate.db"
     echo "clusters:"
     echo "  lab:"
     echo "    endpoints: [$(listed is_member "\"$(scheme)://%s:2379\"")]"
