@@ -36,6 +36,16 @@ public sealed interface Action {
                 .findFirst();
     }
 
+    /// Whether the other side only notes the action, and carries it out within some seconds.
+    default boolean takesEffectLater() {
+        return false;
+    }
+
+    /// Whether the action works on this host, and that host can come back with another IP address.
+    default boolean mayRenumber(Address host) {
+        return false;
+    }
+
     /// Returns this action if it is of that kind, for whoever needs its parameters. What it does is in its effects.
     default <T extends Action> Optional<T> as(Class<T> kind) {
         return kind.isInstance(this) ? Optional.of(kind.cast(this)) : Optional.empty();

@@ -25,6 +25,17 @@ public sealed interface PodAction extends Action.OnHost {
         return pod().host();
     }
 
+    /// kubelet acts after the API server has answered.
+    @Override
+    default boolean takesEffectLater() {
+        return true;
+    }
+
+    @Override
+    default boolean mayRenumber(Address host) {
+        return host().equals(host);
+    }
+
     /// Whether another pod takes the place of this one afterwards.
     default boolean endsPod() {
         return false;

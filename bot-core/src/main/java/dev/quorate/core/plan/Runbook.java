@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import java.util.Set;
 
 /// One operation: turns a request and an observation into a Plan or a Refusal. It is pure: no I/O, no clock, no
@@ -35,6 +36,27 @@ public interface Runbook {
     /// cluster.
     default boolean worksInSplit() {
         return false;
+    }
+
+    /// What its plan would mean for the pods of a StatefulSet.
+    enum PodFit {
+        /// Its steps are for hosts, so it is not asked for a plan.
+        NONE,
+        /// It is asked only if the bot may change the pods.
+        CHANGES_PODS,
+        /// It only calls etcd.
+        LEAVES_PODS_ALONE
+    }
+
+    /// Whether it can plan this request in a StatefulSet. Only a runbook that [#touchesMembers] is asked.
+    default PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return PodFit.NONE;
+    }
+
+    /// What to do in a StatefulSet if this request gets no plan. `seen` has every pod, and no operator manages them.
+    default Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return Remedy.byHand(
+                "Its size, its version and its certificates belong to its chart or manifest. Make this change there.");
     }
 
     Planned plan(Ask ask, ClusterState seen);

@@ -10,6 +10,7 @@ import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
+import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -86,7 +87,7 @@ public record DiagnoseQuestion() implements Question {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
         rows.addAll(new UrgencyText(seen, all).rows());
         if (member.isPresent() && host.isEmpty()) {
-            rows.add(HostFinder.describeUnknown(seen, member.get()));
+            rows.add(UnknownHostText.of(seen, member.get()));
         }
         host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -58,7 +59,7 @@ record LogsQuestion() implements Question {
                 .map(host -> seen.exam().log(host).isEmpty()
                         ? reportNoLogLines(host, seen)
                         : reportLogLines(host, seen.exam().log(host)))
-                .orElseGet(() -> Report.of(List.of(HostFinder.describeUnknown(seen, target))));
+                .orElseGet(() -> Report.of(List.of(UnknownHostText.of(seen, target))));
     }
 
     private static Report reportNoLogLines(Address host, ClusterState seen) {

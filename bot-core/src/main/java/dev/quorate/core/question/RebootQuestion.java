@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
+import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Question;
@@ -70,7 +71,7 @@ public record RebootQuestion() implements Question {
             var hosts = HostFinder.findMeant(seen, target);
             rows.add(
                     hosts.isEmpty()
-                            ? HostFinder.describeUnknown(seen, target)
+                            ? UnknownHostText.of(seen, target)
                             : Report.Row.text("`" + target + "` can mean " + Amounts.list(hosts) + "."));
         }
         rows.add(Report.Row.text(

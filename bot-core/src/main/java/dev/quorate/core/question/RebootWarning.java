@@ -3,6 +3,7 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.detect.reboot.RebootReason;

@@ -9,6 +9,7 @@ import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.EtcdCall;
@@ -71,10 +72,8 @@ public final class ClusterPorts {
                         .findFirst()
                         .map(focus -> hosts.executeAndObserve(onHost, focus, deadline))
                         .orElseGet(() -> ActionResult.withoutView(hosts.execute(onHost, deadline)));
-            case Action.AddLearner add
-            when plan.podOn(add.peerUrl().address()).isPresent() ->
-                ActionResult.withoutView(addAtAnyVoter(add, seen, deadline, saving));
-            case Action.OnCluster onCluster -> ActionResult.withoutView(callEtcd(onCluster, seen, deadline, saving));
+            case Action.OnCluster onCluster ->
+                ActionResult.withoutView(callEtcd(onCluster, plan, seen, deadline, saving));
         };
     }
 
@@ -91,37 +90,22 @@ public final class ClusterPorts {
         }
     }
 
-    /// A member whose message to a pod's former address has failed late may go on taking that peer for disconnected,
-    /// and then refuses every add. Each member judges by its own connections, so the others are asked too.
-    private CallOutcome addAtAnyVoter(
-            Action.AddLearner add, ClusterState seen, Duration deadline, TransferListener saving) {
-        var outcome = callEtcd(add, seen, deadline, saving);
-        var others = ResolvedCall.listFollowers(seen).iterator();
-        while (outcome instanceof CallOutcome.NotNow && others.hasNext()) {
-            outcome = etcd.call(
-                    new EtcdCall.Add(add.peerUrl(), true),
-                    reader.names().urlToDial(others.next()),
-                    ElectionTimeout.longestOn(seen.hosts()).callDeadline());
-        }
-        return outcome;
-    }
-
     private CallOutcome callEtcd(
-            Action.OnCluster action, ClusterState seen, Duration deadline, TransferListener saving) {
+            Action.OnCluster action, Plan plan, ClusterState seen, Duration deadline, TransferListener saving) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return new CallOutcome.Refused(HealthText.explainUnclearHealth(seen));
         }
-        var resolved = ResolvedCall.resolve(action, seen, health);
+        var resolved = ResolvedCall.resolve(action, plan, seen, health);
         if (resolved.isEmpty()) {
             return new CallOutcome.Refused("I cannot find the member or the leader in the cluster");
         }
         var call = resolved.get().call();
-        var via = reader.names().urlToDial(resolved.get().via());
+        var names = reader.names();
         if (call instanceof EtcdCall.Save save) {
-            return etcd.save(save, via, deadline, saving);
+            return resolved.get().send(via -> etcd.save(save, names.urlToDial(via), deadline, saving));
         }
         var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
-        return etcd.call(
-                call, via, isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline);
+        var limit = isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline;
+        return resolved.get().send(via -> etcd.call(call, names.urlToDial(via), limit));
     }
 }

@@ -7,16 +7,34 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// Turns an action of a plan into a call to etcd. It looks up ids by peer URL and chooses the endpoint. Pure.
-record ResolvedCall(EtcdCall call, Url via) {
+/// Turns an action of a plan into a call to etcd. It looks up ids by peer URL and chooses the endpoints.
+///
+/// - `fallbacks`: who is asked next if `via` says "not now", which means that it has changed nothing
+record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
+
     /// Empty when the member that the action is about is not in the list.
-    static Optional<ResolvedCall> resolve(Action.OnCluster action, ClusterState seen, ClusterHealth.Clear health) {
+    static Optional<ResolvedCall> resolve(
+            Action.OnCluster action, Plan plan, ClusterState seen, ClusterHealth.Clear health) {
         return toCall(action, health)
-                .flatMap(call -> chooseEndpoint(action, seen, health).map(url -> new ResolvedCall(call, url)));
+                .flatMap(call -> chooseEndpoint(action, seen, health)
+                        .map(url -> new ResolvedCall(call, url, chooseFallbacks(action, plan, seen, health))));
+    }
+
+    /// Returns the first outcome other than "not now", or else the last one.
+    CallOutcome send(Function<Url, CallOutcome> sendTo) {
+        var outcome = sendTo.apply(via);
+        var others = fallbacks.iterator();
+        while (outcome instanceof CallOutcome.NotNow && others.hasNext()) {
+            outcome = sendTo.apply(others.next());
+        }
+        return outcome;
     }
 
     /// Returns the change that the guards must check. Undoing an add is an ordinary removal, and fencing a healthy
@@ -66,15 +84,20 @@ record ResolvedCall(EtcdCall call, Url via) {
         };
     }
 
-    /// Returns the endpoints of the healthy voters that do not lead.
-    static List<Url> listFollowers(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
-                ? health.healthyVoters().stream()
-                        .filter(voter -> !voter.id().equals(health.leader()))
-                        .flatMap(voter -> seen.answeringAs(voter.id()).stream())
-                        .map(view -> view.endpoint())
-                        .toList()
-                : List.of();
+    /// A member whose message to a peer's former IP address has failed late may go on taking that peer for
+    /// disconnected, and then refuses every add. Each member judges by its own connections, so the others are asked too.
+    private static List<Url> chooseFallbacks(
+            Action.OnCluster action, Plan plan, ClusterState seen, ClusterHealth.Clear health) {
+        var mayBeMistaken = action instanceof Action.AddLearner(var url)
+                && plan.steps().stream().anyMatch(step -> step.action().mayRenumber(url.address()));
+        if (!mayBeMistaken) {
+            return List.of();
+        }
+        return health.healthyVoters().stream()
+                .filter(voter -> !voter.id().equals(health.leader()))
+                .flatMap(voter -> seen.answeringAs(voter.id()).stream())
+                .map(view -> view.endpoint())
+                .toList();
     }
 
     private static Optional<MemberId> findMemberId(Url url, ClusterHealth.Clear health) {

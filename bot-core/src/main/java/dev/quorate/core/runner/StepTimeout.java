@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Effects;
-import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -24,12 +23,12 @@ final class StepTimeout {
     /// A member that keeps losing its data during the transfer is making no progress.
     private static final int MAX_TRANSFER_RESTARTS = 3;
 
-    /// kubelet takes some seconds for each change, by when the usual pause would have grown to a second.
+    /// By the time that a late action takes effect, the usual pause would have grown to a second.
     private static final Duration QUICK_PAUSE = Duration.ofMillis(150);
 
     private static final int QUICK_POLLS = 30;
 
-    private final boolean isOnPod;
+    private final boolean takesEffectLater;
     private final Optional<Address> joiningHost;
     private final Consumer<String> reportProgress;
     private final TransferProgress transfer;
@@ -43,7 +42,7 @@ final class StepTimeout {
     /// `seen` is the observation from the start of the wait; `reportProgress` receives progress reports.
     StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> reportProgress) {
         this.reportProgress = reportProgress;
-        isOnPod = step.action().as(PodAction.class).isPresent();
+        takesEffectLater = step.action().takesEffectLater();
         joiningHost = step.effects().host().filter(_ -> step.effects().pace() == Effects.Pace.RECEIVES_DATA);
         totalBytes = databaseBytes(seen);
         timeout = Duration.ofSeconds(
@@ -88,7 +87,7 @@ final class StepTimeout {
 
     Duration nextPause() {
         var pause = timer.nextPause();
-        return isOnPod && polls++ < QUICK_POLLS && pause.compareTo(QUICK_PAUSE) > 0 ? QUICK_PAUSE : pause;
+        return takesEffectLater && polls++ < QUICK_POLLS && pause.compareTo(QUICK_PAUSE) > 0 ? QUICK_PAUSE : pause;
     }
 
     /// Describes the unsuccessful wait, as a suffix for the text that says what is missing.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -22,6 +23,7 @@ import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -40,6 +42,16 @@ public final class RestartMember extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.RESTART);
+    }
+
+    @Override
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return PodFit.CHANGES_PODS;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::restart);
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
@@ -39,6 +41,16 @@ public final class RestartMembers extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.RESTART);
+    }
+
+    @Override
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return PodFit.CHANGES_PODS;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodRepairs(ObservedPod.all(seen).findFirst().orElseThrow()).restartAll();
     }
 
     @Override

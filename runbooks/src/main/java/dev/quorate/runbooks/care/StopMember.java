@@ -4,12 +4,15 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -33,6 +36,11 @@ public final class StopMember extends BuiltInRunbook {
     @Override
     public boolean worksInSplit() {
         return true;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::stop);
     }
 
     @Override

@@ -4,11 +4,13 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,11 @@ import java.util.stream.Stream;
 public final class StartMember extends BuiltInRunbook {
     public StartMember() {
         super("start-member", "start member X:MEMBER", "start a stopped member, also without a quorum");
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).preferPlan(ask.target("X"), BotCommand::restart, PodRepairs::restart);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -9,6 +12,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -23,6 +27,11 @@ import java.util.function.Function;
 public final class AddMember extends BuiltInRunbook {
     public AddMember() {
         super("add-member", "add member NAME:NAME at ADDRESS:ADDRESS", "add a host as a learner, then promote it");
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).preferPlan(ask.target("ADDRESS"), BotCommand::replace, PodRepairs::replace);
     }
 
     @Override

@@ -4,12 +4,15 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -26,6 +29,11 @@ import java.util.stream.Collectors;
 public final class AddMembers extends BuiltInRunbook {
     public AddMembers() {
         super("add-members", "add members X:MEMBERS", "add several hosts, one at a time");
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::replace);
     }
 
     @Override

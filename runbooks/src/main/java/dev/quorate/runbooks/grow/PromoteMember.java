@@ -3,6 +3,8 @@ package dev.quorate.runbooks.grow;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
@@ -17,6 +19,16 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 public final class PromoteMember extends BuiltInRunbook {
     public PromoteMember() {
         super("promote-member", "promote member X:MEMBER", "make a learner a voter");
+    }
+
+    @Override
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return ObservedPod.all(seen).anyMatch(ObservedPod::isHeld) ? PodFit.NONE : PodFit.LEAVES_PODS_ALONE;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return Remedy.diagnose().withCaution("A pod is still held for a repair.");
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -42,6 +43,15 @@ public final class RecoverCluster extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.HASHES, Detail.HASHES_IF_DEGRADED);
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear) {
+            return Remedy.byHand("The cluster has its quorum, so there is nothing to recover.");
+        }
+        var advice = new PodAdvice(seen);
+        return advice.forPod(ask.target("X"), one -> advice.rebuild(ask).recover(one.pod()));
     }
 
     @Override

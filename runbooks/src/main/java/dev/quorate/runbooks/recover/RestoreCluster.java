@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
@@ -33,6 +35,11 @@ public final class RestoreCluster extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.RESTART, Detail.KEY_HISTORY);
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).rebuild(ask).restore(ask.word("SNAPSHOT"));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
@@ -17,6 +18,7 @@ import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -42,6 +44,17 @@ public final class ReplaceMembers extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.HASHES);
+    }
+
+    /// A pod cannot move to another host.
+    @Override
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return ask.targets("Y").isEmpty() ? PodFit.CHANGES_PODS : PodFit.NONE;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::replace);
     }
 
     @Override

@@ -12,6 +12,9 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -30,6 +33,7 @@ import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -52,6 +56,21 @@ public final class RemoveMember extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.HASHES);
+    }
+
+    /// A repair that was interrupted leaves an idle learner, and that blocks the repair of every other member.
+    @Override
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        var isIdleLearner = HostFinder.findMeant(seen, ask.target("X")).stream()
+                .flatMap(host -> ObservedPod.at(host, seen).stream())
+                .anyMatch(pod -> !pod.host().isUp()
+                        && pod.host().member().filter(Member::learner).isPresent());
+        return isIdleLearner ? PodFit.CHANGES_PODS : PodFit.NONE;
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::remove);
     }
 
     @Override

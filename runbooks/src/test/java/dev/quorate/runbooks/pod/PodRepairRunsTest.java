@@ -3,7 +3,9 @@ package dev.quorate.runbooks.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedPods;
 import dev.quorate.core.run.RunState;
@@ -98,6 +100,24 @@ class PodRepairRunsTest {
                 .contains("its volume is empty")
                 .doesNotContain("was removed");
         run(REPLACE, RunState.DONE);
+        assertWhole();
+    }
+
+    @Test
+    void a_follower_adds_the_learner_that_the_leader_keeps_deferring() throws InterruptedException {
+        pods.wipe(1);
+        bot.waitAWhile();
+        var asked = new CopyOnWriteArrayList<Url>();
+        bot.interceptor.defers = (call, via) -> {
+            if (call instanceof EtcdCall.Add) {
+                asked.addIfAbsent(via);
+            }
+            return call instanceof EtcdCall.Add && via.equals(asked.getFirst());
+        };
+
+        run(REPLACE, RunState.DONE);
+
+        assertThat(asked).hasSize(2);
         assertWhole();
     }
 

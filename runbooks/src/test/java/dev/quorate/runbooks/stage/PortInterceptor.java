@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -90,6 +91,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     /// How the member list of a cluster with a quorum shows each member.
     public volatile UnaryOperator<Member> listsAs = UnaryOperator.identity();
+
+    /// Which calls the member at an endpoint answers with "not now".
+    public volatile BiPredicate<EtcdCall, Url> defers = (_, _) -> false;
 
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -167,7 +171,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         beforeAct(call.getClass().getSimpleName());
-        return cluster.call(call, via, deadline);
+        return defers.test(call, via) ? new CallOutcome.NotNow("unhealthy cluster") : cluster.call(call, via, deadline);
     }
 
     @Override

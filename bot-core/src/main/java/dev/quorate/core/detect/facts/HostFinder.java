@@ -1,7 +1,6 @@
-package dev.quorate.core.question;
+package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -10,12 +9,9 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
@@ -64,20 +60,7 @@ public final class HostFinder {
                 || (id.isPresent() && id.equals(wal.map(HostView.WalIdentity::member)));
     }
 
-    /// Says that the word means nobody, and who there is.
-    static Report.Row describeUnknown(ClusterState seen, Target target) {
-        var pods = ObservedPod.all(seen)
-                .map(pod -> pod.name() + pod.node().map(" on "::concat).orElse(""))
-                .toList();
-        if (!pods.isEmpty()) {
-            return Report.Row.text("No pod of etcd is called `" + target.word()
-                    + "`, and none is on a node of that name. The pods are " + Amounts.list(pods) + ".");
-        }
-        return Report.Row.text("No member is called `" + target.word() + "`. The hosts that I know are "
-                + knownHosts(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
-    }
-
-    private static Stream<Address> knownHosts(ClusterState seen) {
+    public static Stream<Address> knownHosts(ClusterState seen) {
         return Stream.concat(
                 seen.hosts().stream().map(HostView::address),
                 seen.endpoints().stream().map(view -> view.endpoint().address()));

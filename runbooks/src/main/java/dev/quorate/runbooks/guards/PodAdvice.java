@@ -1,0 +1,47 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodRebuild;
+import dev.quorate.core.detect.pod.PodRepairs;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Target;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What runbooks advise for a request that gets no plan in a StatefulSet: kubectl commands, or another request.
+public record PodAdvice(ClusterState seen) {
+
+    /// Returns the repair of the one pod that `target` means, or asks for one.
+    public Remedy forPod(Target target, Function<PodRepairs, Remedy> repair) {
+        var hosts = HostFinder.findMeant(seen, target);
+        var pod = hosts.size() == 1 ? ObservedPod.at(hosts.getFirst(), seen) : Optional.<ObservedPod>empty();
+        var names = ObservedPod.all(seen).map(ObservedPod::name).toList();
+        return pod.map(PodRepairs::new)
+                .map(repair)
+                .orElseGet(() -> Remedy.byHand("Name one of the pods " + Amounts.list(names)
+                        + ". To change the size of the cluster, use its chart."));
+    }
+
+    /// Like `forPod`, but advises `command` where that can get a plan.
+    public Remedy preferPlan(
+            Target target, Function<Address, BotCommand> command, Function<PodRepairs, Remedy> byHand) {
+        return forPod(target, repairs -> {
+            var pod = repairs.pod();
+            return pod.mayBeChanged() && pod.host().quorum().isPresent()
+                    ? Remedy.ofCommand(command.apply(pod.host().address()))
+                    : byHand.apply(repairs);
+        });
+    }
+
+    /// Returns the commands that rebuild the cluster without the pods that the request calls lost.
+    public PodRebuild rebuild(Ask ask) {
+        var lost = ask.targets("Y,Z").stream().flatMap(target -> HostFinder.findMeant(seen, target).stream());
+        return new PodRebuild(seen, lost.toList());
+    }
+}
