@@ -10,9 +10,11 @@ import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A StatefulSet without a `command`, whose settings are in a ConfigMap.
+@Tag("programs")
 final class ConfigMapSettingsTest {
     private static final String CONFIG_MAP = "configmaps/settings";
 

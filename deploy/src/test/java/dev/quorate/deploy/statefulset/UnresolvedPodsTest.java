@@ -2,8 +2,10 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("programs")
 final class UnresolvedPodsTest {
     @Test
     void theAdviceIsAPortForwardAndNoRepairOfDns() {
