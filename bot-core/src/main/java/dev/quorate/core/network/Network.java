@@ -45,6 +45,21 @@ public final class Network {
                         environment, CertificateAuthorities.SYSTEM_CA_BUNDLES, caFile));
     }
 
+    /// Returns the proxy for a URL. Unlike `of`, it does not spend time on reading the machine's authorities.
+    public static Optional<WebProxy> findProxy(Map<String, String> environment, URI url) throws ConnectionBlocked {
+        return WebProxySelector.of(environment).proxyFor(Destination.of(url));
+    }
+
+    /// Trusts the authorities of the machine and of Java, and looks at no setting of a proxy.
+    public static X509TrustManager readMachineTrust(Map<String, String> environment) {
+        try {
+            return CertificateAuthorities.buildTrustManager(
+                    environment, CertificateAuthorities.SYSTEM_CA_BUNDLES, Optional.empty());
+        } catch (ConnectionBlocked e) {
+            throw new IllegalStateException("only a file of more authorities is refused", e);
+        }
+    }
+
     /// Uses only Java's own settings.
     public static Network withJavaDefaults() {
         return new Network(WebProxySelector.NONE, CertificateAuthorities.javaDefaultTrust());

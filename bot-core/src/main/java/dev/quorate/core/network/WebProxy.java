@@ -21,7 +21,7 @@ public record WebProxy(String host, int port, Optional<Login> login, String sett
         }
     }
 
-    static WebProxy parse(String setting, String value) throws ConnectionBlocked {
+    public static WebProxy parse(String setting, String value) throws ConnectionBlocked {
         var example =
                 "write " + setting + "=http://proxy.example.com:3128, with USER:PASSWORD@ before the host if needed";
         var form = PROXY_URL.matcher(value);

@@ -2,8 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.net.URI;
-import java.net.http.HttpRequest;
+import okhttp3.Request;
 
 /// One request to the API server. `isChange` is false for a dry run.
 record ApiCall(String method, String path, String body, boolean isChange) {
@@ -53,12 +52,12 @@ record ApiCall(String method, String path, String body, boolean isChange) {
         return method.equals("GET");
     }
 
-    HttpRequest.Builder newRequest(URI url) {
-        var request = HttpRequest.newBuilder(url).header("Accept", "application/json, */*");
-        var type = method.equals("PATCH") ? "application/strategic-merge-patch+json" : "application/json";
-        return isGet()
-                ? request
-                : request.header("Content-Type", type).method(method, HttpRequest.BodyPublishers.ofString(body));
+    void addTo(Request.Builder request) {
+        request.header("Accept", "application/json, */*");
+        if (!isGet()) {
+            var type = method.equals("PATCH") ? "application/strategic-merge-patch+json" : "application/json";
+            request.method(method, new SingleUseBody(type, body));
+        }
     }
 
     /// For a failure that does not tell whether the API server has carried out this request.

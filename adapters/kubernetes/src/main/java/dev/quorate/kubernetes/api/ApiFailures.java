@@ -10,10 +10,9 @@ import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -24,9 +23,12 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
     private static final int MAX_MESSAGE_CHARS = 16 << 10;
     private static final Pattern OBJECT_PATH = Pattern.compile("/namespaces/([^/?]+)/([^/?]+)(?:/([^/?]+))?(/[^?]+)?");
 
-    /// What kubelet and the container runtime say, often as a 500, about a pod that does not run on their node.
+    /// What kubelet and the container runtime say, often as a 500, about a pod that does not run on their node. The
+    /// last four are CRI-O's.
     static final Pattern NO_SANDBOX = Pattern.compile("pod does not exist|pod not found|failed to find sandbox"
-            + "|sandbox container is not running|network namespace for sandbox .{0,80} is closed");
+            + "|sandbox container is not running|network namespace for sandbox .{0,80} is closed"
+            + "|could not find sandbox|sandbox \\w+ is not running|PodSandbox with ID starting with \\w+ not found"
+            + "|network namespace path of sandbox \\w+ is empty");
 
     private static final Pattern NO_KUBELET = Pattern.compile("error dialing backend|/containerLogs/|:10250\\b"
             + "|No agent available|no preferred addresses found|^nodes? \"[^\"]*\" not found");
@@ -155,6 +157,8 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
         var worded = ofConnection(failure, until);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConnectException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof SocksSockets.Refused
                     || cause instanceof UnknownHostException
                     || cause instanceof CertificateException) {
                 return worded;
@@ -179,15 +183,15 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
                         "Get a new kubeconfig for this cluster, or correct its certificate-authority or"
                                 + " tls-server-name.");
             }
-            if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
+            if (cause instanceof UnknownHostException) {
                 return unavailable("is not known to DNS");
             }
         }
         return unavailable(
                 switch (failure) {
-                    case SocketTimeoutException _, HttpTimeoutException _ ->
-                        "does not answer within " + Amounts.duration(until.total());
-                    case ConnectException _ -> "does not accept connections";
+                    case SocketTimeoutException _ -> "does not answer within " + Amounts.duration(until.total());
+                    case ConnectException _, NoRouteToHostException _ -> "does not accept connections";
+                    case SocksSockets.Refused refused -> "cannot be reached, because the proxy " + refused.getMessage();
                     default -> "gave no usable answer" + redaction.quoteInParens(String.valueOf(failure.getMessage()));
                 });
     }

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -8,27 +9,29 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// Checks the API server's certificate as the kubeconfig says. Java's HTTP client alone could neither check it for
+/// Checks the API server's certificate as the kubeconfig says. An HTTP client alone could neither check it for
 /// another name than the URL's, nor skip the check. `authorities` is empty for `insecure-skip-tls-verify`.
 final class ApiServerTrust extends X509ExtendedTrustManager {
     private final Optional<X509TrustManager> authorities;
     private final String name;
 
-    ApiServerTrust(KubeconfigEntry cluster, String name, X509TrustManager system) throws KubernetesException {
+    ApiServerTrust(KubeconfigEntry cluster, String name, Map<String, String> environment) throws KubernetesException {
         this.name = name;
         var pem = cluster.readPem("certificate-authority");
         var isInsecure = cluster.fields().path("insecure-skip-tls-verify").asBoolean();
         if (isInsecure && pem.isPresent()) {
             throw cluster.refuse("it has both certificate-authority and insecure-skip-tls-verify");
         }
-        authorities =
-                isInsecure ? Optional.empty() : Optional.of(pem.isPresent() ? trustOnly(pem.get(), cluster) : system);
+        authorities = isInsecure
+                ? Optional.empty()
+                : Optional.of(pem.isPresent() ? trustOnly(pem.get(), cluster) : Network.readMachineTrust(environment));
     }
 
     private static X509TrustManager trustOnly(String pem, KubeconfigEntry cluster) throws KubernetesException {

@@ -10,6 +10,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
@@ -22,7 +23,7 @@ record ClientIdentity(String token, String certificate, String key) {
     static final ClientIdentity NONE = new ClientIdentity("", "", "");
 
     private static final Pattern KEY_PEM =
-            Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+            Pattern.compile("-----BEGIN (?:\\w+ )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
     private static final byte[] DER_VERSION_ZERO = {2, 1, 0};
     private static final int DER_OCTETS = 0x04;
     private static final int DER_SEQUENCE = 0x30;
@@ -48,18 +49,21 @@ record ClientIdentity(String token, String certificate, String key) {
         }
     }
 
-    /// Java reads only PKCS#8. That is a key of PKCS#1 or SEC 1 after the algorithm's id, which the certificate has.
+    /// Like kubectl, it goes by the key's content and not by its label. Java reads only PKCS#8. That is a key of PKCS#1
+    /// or SEC 1 after the algorithm's id, which the certificate has.
     private PrivateKey parseKey(X509Certificate owner) throws GeneralSecurityException {
         var block = KEY_PEM.matcher(key).results().findFirst().orElseThrow(GeneralSecurityException::new);
-        var bytes = Base64.getMimeDecoder().decode(block.group(2));
-        if (block.group(1) != null) {
+        var bytes = Base64.getMimeDecoder().decode(block.group(1));
+        var factory = KeyFactory.getInstance(owner.getPublicKey().getAlgorithm());
+        try {
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(bytes));
+        } catch (InvalidKeySpecException _) {
             var known = owner.getPublicKey().getEncoded();
             var start = known[1] >= 0 ? 2 : 2 + (known[1] & 0x7f);
             var algorithm = Arrays.copyOfRange(known, start, start + 2 + known[start + 1]);
-            bytes = encode(DER_SEQUENCE, DER_VERSION_ZERO, algorithm, encode(DER_OCTETS, bytes));
+            var wrapped = encode(DER_SEQUENCE, DER_VERSION_ZERO, algorithm, encode(DER_OCTETS, bytes));
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(wrapped));
         }
-        return KeyFactory.getInstance(owner.getPublicKey().getAlgorithm())
-                .generatePrivate(new PKCS8EncodedKeySpec(bytes));
     }
 
     private static byte[] encode(int tag, byte[]... parts) {

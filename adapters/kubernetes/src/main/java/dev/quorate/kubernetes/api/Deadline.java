@@ -32,6 +32,15 @@ record Deadline(long nanos, Duration total) {
         return nanos - System.nanoTime() <= 0;
     }
 
+    void sleep() throws InterruptedIOException {
+        try {
+            Thread.sleep(remaining());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
     /// Throws the cause if the work has failed, and a `SocketTimeoutException` if it is late. It cancels nothing.
     <T> T await(Future<T> work) throws IOException {
         try {

@@ -2,12 +2,12 @@ package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,44 +17,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// Gets credentials from the program in a kubeconfig's `exec`, and keeps them until they expire. One run serves all
-/// callers, and goes on when they stop waiting. Thread-safe.
-final class ExecPlugin implements AutoCloseable {
+/// Gets credentials from the program in a kubeconfig's `exec`. What it says on stderr is shown at once, as by kubectl,
+/// because a login by device code prints its code there.
+final class ExecPlugin implements Login {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> VERSIONS =
             Set.of("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1");
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     /// Somebody may have to log in with a browser.
-    private static final Duration LONGEST_RUN = Duration.ofMinutes(3);
-
-    static final Duration PAUSE_BETWEEN_RUNS = Duration.ofSeconds(10);
-
-    /// A run begins this long before the expiry, so that no request has to wait for it.
-    private static final Duration RENEWAL_LEAD = Duration.ofSeconds(30);
-
-    private static final String LOG_IN = "Log in until `kubectl get pods` works with the same kubeconfig and user.";
+    static final Duration LONGEST_RUN = Duration.ofMinutes(3);
 
     private final KubeconfigEntry exec;
     private final String name;
     private final boolean isInteractive;
     private final ProcessBuilder command;
-    private final Clock clock;
     private final Redactor redaction;
 
-    private @Nullable Future<ClientIdentity> lastRun;
-    private Duration nextRun = Duration.ZERO;
-    private ClientIdentity current = ClientIdentity.NONE;
-    private Instant expiry = Instant.EPOCH;
+    private volatile boolean hasSpoken;
     private volatile @Nullable Process process;
 
-    ExecPlugin(Kubeconfig config, Map<String, String> environment, Clock clock, Redactor redaction)
-            throws KubernetesException {
-        this.clock = clock;
+    ExecPlugin(Kubeconfig config, Map<String, String> environment, Redactor redaction) throws KubernetesException {
         this.redaction = redaction;
         exec = new KubeconfigEntry(config.user().file(), config.user().fields().path("exec"));
         var program = exec.text("command").orElse("");
@@ -105,39 +90,20 @@ final class ExecPlugin implements AutoCloseable {
         return request.toString();
     }
 
-    ClientIdentity fetch(Deadline until) throws KubernetesException {
+    @Override
+    public Grant run() throws IOException {
         try {
-            return until.await(findOrStartRun());
-        } catch (KubernetesException e) {
-            throw e;
-        } catch (IOException _) {
-            throw fail("has not answered within " + Amounts.duration(until.total()), LOG_IN);
-        }
-    }
-
-    private synchronized Future<ClientIdentity> findOrStartRun() {
-        var isDue = clock.now().plus(RENEWAL_LEAD).isAfter(expiry);
-        if (lastRun == null || (isDue && lastRun.isDone() && clock.elapsed().compareTo(nextRun) >= 0)) {
-            lastRun = Deadline.start(this::run);
-        }
-        return clock.now().isBefore(expiry) ? CompletableFuture.completedFuture(current) : lastRun;
-    }
-
-    synchronized void reject(ClientIdentity identity) {
-        if (identity.equals(current)) {
-            expiry = Instant.EPOCH;
-        }
-    }
-
-    private ClientIdentity run() throws IOException {
-        try {
-            return remember(readOutput(start()));
+            hasSpoken = false;
+            return parseGrant(readOutput(start()));
         } finally {
             close();
-            synchronized (this) {
-                nextRun = clock.elapsed().plus(PAUSE_BETWEEN_RUNS);
-            }
         }
+    }
+
+    @Override
+    public boolean isPrompting() {
+        var started = process;
+        return hasSpoken && started != null && started.isAlive();
     }
 
     private Process start() throws KubernetesException {
@@ -154,21 +120,34 @@ final class ExecPlugin implements AutoCloseable {
 
     private byte[] readOutput(Process started) throws IOException {
         var until = Deadline.after(LONGEST_RUN);
-        var errors = Deadline.start(() -> started.getErrorStream().readNBytes(MAX_OUTPUT_BYTES));
+        var errors = Deadline.start(() -> showAndKeep(started.getErrorStream()));
         var output = until.await(Deadline.start(() -> started.getInputStream().readNBytes(MAX_OUTPUT_BYTES)));
         if (output.length == MAX_OUTPUT_BYTES) {
-            throw fail("prints too much", LOG_IN);
+            throw fail("prints too much", ADVICE);
         }
         var code = until.await(started.onExit()).exitValue();
         if (code != 0) {
             var said = new String(until.await(errors), StandardCharsets.UTF_8);
-            throw fail("failed with exit code " + code + redaction.quoteInParens(said), LOG_IN);
+            throw fail("failed with exit code " + code + redaction.quoteInParens(said), ADVICE);
         }
         return output;
     }
 
+    /// Passes on whatever arrives, because a prompt need not end its line.
+    private byte[] showAndKeep(InputStream errors) throws IOException {
+        var kept = new ByteArrayOutputStream();
+        var piece = new byte[4096];
+        for (var count = errors.read(piece); count >= 0 && kept.size() < MAX_OUTPUT_BYTES; count = errors.read(piece)) {
+            hasSpoken = true;
+            kept.write(piece, 0, count);
+            System.err.write(piece, 0, count);
+            System.err.flush();
+        }
+        return kept.toByteArray();
+    }
+
     /// The output is never quoted, because it holds secrets.
-    private synchronized ClientIdentity remember(byte[] output) throws KubernetesException {
+    private Grant parseGrant(byte[] output) throws KubernetesException {
         try {
             var status = JSON.readTree(output).path("status");
             var identity = new ClientIdentity(
@@ -179,19 +158,17 @@ final class ExecPlugin implements AutoCloseable {
                 throw new IOException("no credentials");
             }
             var end = status.path("expirationTimestamp").asText("");
-            expiry = end.isEmpty() ? Instant.MAX : Instant.parse(end);
-            current = identity;
-            return identity;
+            return new Grant(identity, end.isEmpty() ? Instant.MAX : Instant.parse(end));
         } catch (IOException | DateTimeParseException _) {
-            throw fail("printed no valid ExecCredential", LOG_IN);
+            throw fail("printed no valid ExecCredential", ADVICE);
         }
     }
 
-    private KubernetesException fail(String what, String instead) {
+    @Override
+    public KubernetesException fail(String what, String instead) {
         return new KubernetesException(Kind.UNAUTHORIZED, name + " " + what, instead);
     }
 
-    /// Ends the program, if it is running.
     @Override
     public void close() {
         var started = process;

@@ -23,17 +23,15 @@ record ExecShell(KubernetesClient client, ApiFailures failures, String namespace
     @Override
     public Result run(List<String> command, Input stdin, Output stdout, Duration deadline) {
         var until = Deadline.after(deadline);
-        try (var stream = new ExecStream(until)) {
-            try {
-                client.openWebSocket(toPath(command), ExecStream.PROTOCOL, stream, until);
-                if (!stream.isProtocolAgreed()) {
-                    throw failures.ofOldExec();
-                }
-            } catch (IOException e) {
-                var failure = e instanceof KubernetesException known ? known : failures.ofConnection(e, until);
-                return new NotStarted(failure.why(), failure.instead());
+        try (var socket = client.openWebSocket(toPath(command), ExecStream.PROTOCOL, until);
+                var stream = new ExecStream(socket, until)) {
+            if (!socket.protocol().equals(ExecStream.PROTOCOL)) {
+                throw failures.ofOldExec();
             }
+            socket.startReceiving(stream);
             return exchange(stream, stdin, stdout, until);
+        } catch (KubernetesException e) {
+            return new NotStarted(e.why(), e.instead());
         }
     }
 

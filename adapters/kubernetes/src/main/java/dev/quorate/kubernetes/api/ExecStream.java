@@ -8,16 +8,12 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
-/// The streams of one command in the protocol `v5.channel.k8s.io`. A message begins with its channel, and the last
-/// one is the status. It holds one piece of stdout at a time, and asks for the next when that has been read.
-final class ExecStream extends InputStream implements WebSocket.Listener {
+/// The streams of one command in the protocol `v5.channel.k8s.io`. The last message is the status. It holds one piece
+/// of stdout at a time, and takes the next when that has been read.
+final class ExecStream extends InputStream implements ChannelSocket.Receiver {
     static final String PROTOCOL = "v5.channel.k8s.io";
     static final int MAX_TEXT_BYTES = 64 << 10;
 
@@ -26,71 +22,42 @@ final class ExecStream extends InputStream implements WebSocket.Listener {
     private static final int STDERR = 2;
     private static final int STATUS = 3;
     private static final int END_OF_CHANNEL = 255;
-    private static final int NO_CHANNEL = -1;
-    private static final int MAX_MESSAGE_BYTES = 32 << 10;
 
+    private final ChannelSocket socket;
     private final Deadline until;
-    private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final ByteArrayOutputStream status = new ByteArrayOutputStream();
 
-    private int channel = NO_CHANNEL;
     private ByteBuffer unread = ByteBuffer.allocate(0);
     private boolean hasOutput;
     private boolean hasStatus;
     private boolean hasEnded;
 
-    ExecStream(Deadline until) {
+    ExecStream(ChannelSocket socket, Deadline until) {
+        this.socket = socket;
         this.until = until;
     }
 
     @Override
-    public void onOpen(WebSocket webSocket) {
-        webSocket.request(1);
-        opened.complete(webSocket);
-    }
-
-    @Override
-    public synchronized @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer piece, boolean isLast) {
-        if (channel == NO_CHANNEL && piece.hasRemaining()) {
-            channel = Byte.toUnsignedInt(piece.get());
-        }
-        var bytes = new byte[piece.remaining()];
-        piece.get(bytes);
+    public synchronized void receive(int channel, ByteBuffer piece, boolean isLast) throws InterruptedException {
         if (channel == STDERR || channel == STATUS) {
             var text = channel == STDERR ? err : status;
-            text.write(bytes, 0, Math.min(bytes.length, MAX_TEXT_BYTES - text.size()));
-        }
-        if (channel == STDOUT && bytes.length > 0) {
-            unread = ByteBuffer.wrap(bytes);
+            text.write(piece.array(), 0, Math.min(piece.remaining(), MAX_TEXT_BYTES - text.size()));
+        } else if (channel == STDOUT && piece.hasRemaining()) {
+            unread = piece;
             hasOutput = true;
-        } else {
-            from.request(1);
         }
         hasStatus |= isLast && status.size() > 0;
-        channel = isLast ? NO_CHANNEL : channel;
         notifyAll();
-        return null;
+        while (unread.hasRemaining() && !hasEnded) {
+            wait();
+        }
     }
 
     @Override
-    public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-        end();
-        return null;
-    }
-
-    @Override
-    public void onError(WebSocket from, Throwable failure) {
-        end();
-    }
-
-    private synchronized void end() {
+    public synchronized void end(boolean isAbrupt) {
         hasEnded = true;
         notifyAll();
-    }
-
-    boolean isProtocolAgreed() throws IOException {
-        return until.await(opened).getSubprotocol().equals(PROTOCOL);
     }
 
     @Override
@@ -119,7 +86,7 @@ final class ExecStream extends InputStream implements WebSocket.Listener {
         var count = Math.min(length, unread.remaining());
         unread.get(into, from, count);
         if (!unread.hasRemaining()) {
-            until.await(opened).request(1);
+            notifyAll();
         }
         return count;
     }
@@ -134,22 +101,15 @@ final class ExecStream extends InputStream implements WebSocket.Listener {
 
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
-                for (var done = 0; done < length; done += MAX_MESSAGE_BYTES) {
-                    send(STDIN, ByteBuffer.wrap(bytes, from + done, Math.min(MAX_MESSAGE_BYTES, length - done)));
-                }
+                socket.send(STDIN, bytes, from, length);
             }
 
             @Override
             public void close() throws IOException {
-                send(END_OF_CHANNEL, ByteBuffer.wrap(new byte[] {STDIN}));
+                socket.send(END_OF_CHANNEL, new byte[] {STDIN}, 0, 1);
             }
         };
         return new BufferedOutputStream(messages);
-    }
-
-    private void send(int to, ByteBuffer bytes) throws IOException {
-        var message = ByteBuffer.allocate(1 + bytes.remaining()).put((byte) to).put(bytes);
-        var _ = until.await(until.await(opened).sendBinary(message.flip(), true));
     }
 
     synchronized boolean hasOutput() {
@@ -164,9 +124,9 @@ final class ExecStream extends InputStream implements WebSocket.Listener {
         return status.toString(StandardCharsets.UTF_8);
     }
 
-    /// Also ends a WebSocket that opens later.
     @Override
     public void close() {
-        var _ = opened.thenAccept(WebSocket::abort);
+        socket.close();
+        end(true);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.kubernetes.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.File;
@@ -21,7 +22,12 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /// The chosen context, found by kubectl's rules. A pod's service account is described in the same terms.
-record Kubeconfig(KubeconfigEntry cluster, KubeconfigEntry user, Optional<String> namespace, boolean isInCluster) {
+record Kubeconfig(
+        KubeconfigEntry cluster,
+        KubeconfigEntry user,
+        String userName,
+        Optional<String> namespace,
+        boolean isInCluster) {
     static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -49,6 +55,11 @@ record Kubeconfig(KubeconfigEntry cluster, KubeconfigEntry user, Optional<String
         return readServiceAccount(serviceAccount, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
     }
 
+    /// Returns the user as its file has it now.
+    KubeconfigEntry rereadUser() throws KubernetesException {
+        return findEntry(List.of(parse(user.file())), "user", userName);
+    }
+
     private static List<Path> listDefaultFiles(Map<String, String> environment) {
         var listed = environment.getOrDefault("KUBECONFIG", "");
         var names = listed.isEmpty()
@@ -71,25 +82,29 @@ record Kubeconfig(KubeconfigEntry cluster, KubeconfigEntry user, Optional<String
                 .put("tokenFile", "token");
         var entry = new KubeconfigEntry(token, fields);
         var namespace = KubeconfigEntry.readText(folder.resolve("namespace")).strip();
-        return new Kubeconfig(entry, entry, Optional.of(namespace), true);
+        return new Kubeconfig(entry, entry, "", Optional.of(namespace), true);
     }
 
     private static KubeconfigEntry parse(Path file) throws KubernetesException {
         var text = KubeconfigEntry.readText(file);
         try {
-            return new KubeconfigEntry(file, JSON.readTree(text));
+            // YAML that begins with a quoted key begins with a string of JSON.
+            return JSON.readTree(text) instanceof ObjectNode json
+                    ? new KubeconfigEntry(file, json)
+                    : parseYaml(file, text);
         } catch (JsonProcessingException _) {
             return parseYaml(file, text);
         }
     }
 
-    /// The parser's own message is left out, because it quotes the line, which may hold a token.
+    /// Only the first document counts. The parser's message is left out: it quotes the line, which may hold a token.
     private static KubeconfigEntry parseYaml(Path file, String text) throws KubernetesException {
         var options = new LoaderOptions();
         options.setCodePointLimit(text.length());
         try {
-            Object content = new Yaml(new SafeConstructor(options)).load(text);
-            return new KubeconfigEntry(file, JSON.valueToTree(content));
+            var documents = new Yaml(new SafeConstructor(options)).loadAll(text).iterator();
+            return new KubeconfigEntry(
+                    file, documents.hasNext() ? JSON.valueToTree(documents.next()) : MissingNode.getInstance());
         } catch (YAMLException | IllegalArgumentException e) {
             var where = e instanceof MarkedYAMLException marked && marked.getProblemMark() != null
                     ? "line " + (marked.getProblemMark().getLine() + 1)
@@ -112,6 +127,7 @@ record Kubeconfig(KubeconfigEntry cluster, KubeconfigEntry user, Optional<String
                 user.isPresent()
                         ? findEntry(files, "user", user.get())
                         : new KubeconfigEntry(context.file(), MissingNode.getInstance()),
+                user.orElse(""),
                 context.text("namespace"),
                 false);
     }

@@ -6,29 +6,22 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.kubernetes.api.ApiServerRoute.Answer;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import okhttp3.Request;
 
 /// Sends requests to one API server, and opens WebSockets through it. Thread-safe.
 public final class KubernetesClient implements KubernetesReader, KubernetesWriter, AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    static final int MAX_ANSWER_BYTES = 16 << 20;
     private static final long MAX_RETRY_AFTER_SECONDS = 60;
 
     /// The API server passes these requests on to a kubelet. The group is the pod's own path.
@@ -49,7 +42,7 @@ public final class KubernetesClient implements KubernetesReader, KubernetesWrite
         this.clock = clock;
         route = new ApiServerRoute(config.cluster(), environment);
         credentials = new UserCredentials(config, environment, clock, redaction);
-        failures = new ApiFailures(route.toString(), config.isInCluster(), redaction);
+        failures = new ApiFailures("the Kubernetes API server " + route, config.isInCluster(), redaction);
         quietUntil = clock.elapsed();
     }
 
@@ -72,9 +65,22 @@ public final class KubernetesClient implements KubernetesReader, KubernetesWrite
         return config.isInCluster();
     }
 
+    /// A plugin that has printed something, such as a device code, gets more time than `deadline`.
+    void awaitCredentials(Duration deadline) throws KubernetesException {
+        try {
+            var _ = fetchIdentity(Deadline.after(deadline));
+        } catch (KubernetesException e) {
+            if (!credentials.isPrompting()) {
+                throw e;
+            }
+            var _ = fetchIdentity(Deadline.after(ExecPlugin.LONGEST_RUN));
+        }
+    }
+
     /// Gets the credentials and opens a connection, so that this does not count against later deadlines. An exec
     /// plugin may take long, or ask the user.
     public void logIn(Duration deadline) throws KubernetesException {
+        awaitCredentials(deadline);
         try {
             var _ = getText("/version", deadline);
         } catch (KubernetesException e) {
@@ -126,35 +132,17 @@ public final class KubernetesClient implements KubernetesReader, KubernetesWrite
     }
 
     private String fetchText(ApiCall call, Duration deadline) throws KubernetesException {
-        var until = Deadline.after(deadline);
-        return request(call, until, (http, url, headers) -> {
-            var request = call.newRequest(url);
-            headers.forEach(header -> request.header(header.getKey(), header.getValue()));
-            var body = HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8);
-            var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.limiting(body, MAX_ANSWER_BYTES));
-            try {
-                return Answer.of(until.await(pending));
-            } finally {
-                pending.cancel(true);
-            }
-        });
+        var answer = request(call, Deadline.after(deadline), call::addTo);
+        if (answer.code() / 100 != 2) {
+            throw failures.ofAnswer(answer.code(), answer.body(), call);
+        }
+        return answer.body();
     }
 
-    /// The listener must abort a WebSocket that opens after this call has failed.
-    void openWebSocket(String path, String protocol, WebSocket.Listener listener, Deadline until)
-            throws KubernetesException {
-        var _ = request(ApiCall.get(path), until, (http, url, headers) -> {
-            var request = http.newWebSocketBuilder().subprotocols(protocol).connectTimeout(until.remaining());
-            headers.forEach(header -> request.header(header.getKey(), header.getValue()));
-            try {
-                var _ = until.await(
-                        request.buildAsync(URI.create(url.toString().replaceFirst("http", "ws")), listener));
-                return new Answer(true, 101, "", "");
-            } catch (WebSocketHandshakeException e) {
-                var answer = Answer.of(e.getResponse());
-                return new Answer(false, answer.code(), answer.body(), answer.retryAfter());
-            }
-        });
+    ChannelSocket openWebSocket(String path, String protocol, Deadline until) throws KubernetesException {
+        var call = ApiCall.get(path);
+        var answer = request(call, until, request -> ChannelSocket.askForUpgrade(request, protocol));
+        return answer.socket().orElseThrow(() -> failures.ofAnswer(answer.code(), answer.body(), call));
     }
 
     /// As with kubectl, a server without TLS gets no credentials.
@@ -162,44 +150,28 @@ public final class KubernetesClient implements KubernetesReader, KubernetesWrite
         return route.isTls() ? credentials.fetch(until) : ClientIdentity.NONE;
     }
 
-    private interface Exchange {
-        Answer run(HttpClient http, URI url, List<Map.Entry<String, String>> headers) throws IOException;
-    }
-
-    private record Answer(boolean isSuccess, int code, String body, String retryAfter) {
-        static Answer of(HttpResponse<?> response) {
-            return new Answer(
-                    response.statusCode() / 100 == 2,
-                    response.statusCode(),
-                    response.body() instanceof String text ? text : "",
-                    response.headers().firstValue("Retry-After").orElse(""));
-        }
-    }
-
     /// Tries a second time after a 429, and after a 401 if there are other credentials by then.
-    private String request(ApiCall call, Deadline until, Exchange exchange) throws KubernetesException {
+    private Answer request(ApiCall call, Deadline until, Consumer<Request.Builder> content) throws KubernetesException {
         var identity = fetchIdentity(until);
-        var answer = send(call, identity, until, exchange);
+        var answer = send(call, identity, until, content);
         if (answer.code() == 401 || answer.code() == 429) {
             var next = fetchIdentity(until);
             if (answer.code() == 429 || !next.equals(identity)) {
-                answer = send(call, next, until, exchange);
+                answer = send(call, next, until, content);
             }
         }
-        if (!answer.isSuccess()) {
-            throw failures.ofAnswer(answer.code(), answer.body(), call);
-        }
-        return answer.body();
+        return answer;
     }
 
-    private Answer send(ApiCall call, ClientIdentity identity, Deadline until, Exchange exchange)
+    private Answer send(ApiCall call, ClientIdentity identity, Deadline until, Consumer<Request.Builder> content)
             throws KubernetesException {
         awaitTurn(until);
-        var headers = new ArrayList<>(credentials.listHeaders(identity));
-        route.proxyLogin().ifPresent(login -> headers.add(Map.entry("Proxy-Authorization", login)));
+        var request = route.newRequest(call.path());
+        credentials.listHeaders(identity).forEach(header -> request.addHeader(header.getKey(), header.getValue()));
+        content.accept(request);
         var node = askForNodeIfLate(call.path(), until);
         try {
-            var answer = exchange.run(route.clientFor(identity), route.locate(call.path(), until), headers);
+            var answer = route.send(request.build(), identity, until);
             if (answer.code() == 401) {
                 credentials.reject(identity);
             } else if (answer.code() == 429) {
@@ -210,8 +182,7 @@ public final class KubernetesClient implements KubernetesReader, KubernetesWrite
         } catch (KubernetesException e) {
             throw e;
         } catch (IOException e) {
-            var isLate = e instanceof SocketTimeoutException || e instanceof HttpTimeoutException;
-            throw isLate
+            throw e instanceof SocketTimeoutException
                             && node.state() == Future.State.SUCCESS
                             && !node.resultNow().isEmpty()
                     ? failures.ofSilentKubelet(node.resultNow(), until)

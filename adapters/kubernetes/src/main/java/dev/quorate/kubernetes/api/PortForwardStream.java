@@ -4,42 +4,34 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// One forwarded connection in the protocol `v4.channel.k8s.io`. A message begins with its channel, 0 for data and 1
 /// for errors. Each channel begins with the port's number, in two bytes.
 ///
-/// It holds one piece of a message at a time, and asks for the next when that has been read.
-final class PortForwardStream implements WebSocket.Listener {
+/// It holds one piece of a message at a time, and takes the next when that has been read.
+final class PortForwardStream implements ChannelSocket.Receiver {
     static final String PROTOCOL = "v4.channel.k8s.io";
 
     private static final int DATA = 0;
     private static final int ERRORS = 1;
-    private static final int NO_CHANNEL = -1;
     private static final int PORT_BYTES = 2;
-    private static final int MAX_MESSAGE_BYTES = 32 << 10;
     private static final int MAX_ERROR_CHARS = 4096;
 
     /// A write can fail before the reason for that has been read.
     private static final Duration REASON_WAIT = Duration.ofMillis(500);
 
+    private final ChannelSocket socket;
     private final Supplier<IOException> refusal;
     private final Supplier<IOException> breakage;
-    private final Object writing = new Object();
     private final int[] portBytesSeen = new int[2];
     private final StringBuilder error = new StringBuilder();
 
-    private @Nullable WebSocket webSocket;
-    private int channel = NO_CHANNEL;
     private ByteBuffer unread = ByteBuffer.allocate(0);
     private boolean hasReceived;
     private boolean hasEnded;
@@ -47,57 +39,36 @@ final class PortForwardStream implements WebSocket.Listener {
     private boolean isClosed;
 
     /// `refusal` is thrown if nothing listens in the pod, and `breakage` if the way to the pod fails.
-    PortForwardStream(Supplier<IOException> refusal, Supplier<IOException> breakage) {
+    PortForwardStream(ChannelSocket socket, Supplier<IOException> refusal, Supplier<IOException> breakage) {
+        this.socket = socket;
         this.refusal = refusal;
         this.breakage = breakage;
     }
 
     @Override
-    public synchronized void onOpen(WebSocket opened) {
-        webSocket = opened;
-        if (isClosed) {
-            opened.abort();
-        } else {
-            opened.request(1);
-        }
-    }
-
-    @Override
-    public synchronized @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer piece, boolean isLast) {
-        if (channel == NO_CHANNEL && piece.hasRemaining()) {
-            channel = piece.get() == DATA ? DATA : ERRORS;
-        }
+    public synchronized void receive(int from, ByteBuffer piece, boolean isLast) throws InterruptedException {
+        var channel = from == DATA ? DATA : ERRORS;
         while (piece.hasRemaining() && portBytesSeen[channel] < PORT_BYTES) {
             piece.get();
             portBytesSeen[channel]++;
         }
         if (channel == DATA && piece.hasRemaining()) {
-            unread = ByteBuffer.allocate(piece.remaining()).put(piece).flip();
+            unread = piece;
             hasReceived = true;
         } else {
             if (error.length() < MAX_ERROR_CHARS) {
                 error.append(StandardCharsets.ISO_8859_1.decode(piece));
             }
             hasEnded |= isLast && !error.isEmpty();
-            from.request(1);
         }
-        channel = isLast ? NO_CHANNEL : channel;
         notifyAll();
-        return null;
+        while (unread.hasRemaining() && !isClosed) {
+            wait();
+        }
     }
 
     @Override
-    public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-        end(code != WebSocket.NORMAL_CLOSURE);
-        return null;
-    }
-
-    @Override
-    public void onError(WebSocket from, Throwable failure) {
-        end(true);
-    }
-
-    private synchronized void end(boolean isAbrupt) {
+    public synchronized void end(boolean isAbrupt) {
         isBroken |= isAbrupt && !hasEnded;
         hasEnded = true;
         notifyAll();
@@ -122,41 +93,19 @@ final class PortForwardStream implements WebSocket.Listener {
         var count = Math.min(length, unread.remaining());
         unread.get(into, from, count);
         if (!unread.hasRemaining()) {
-            requireWebSocket().request(1);
+            notifyAll();
         }
         return count;
     }
 
     /// Returns when the bytes are on their way, so a peer that does not read holds up the writer.
     void write(byte[] bytes, int from, int length) throws IOException {
-        synchronized (writing) {
-            for (var done = 0; done < length; done += MAX_MESSAGE_BYTES) {
-                var count = Math.min(MAX_MESSAGE_BYTES, length - done);
-                send(ByteBuffer.allocate(1 + count)
-                        .put((byte) DATA)
-                        .put(bytes, from + done, count)
-                        .flip());
-            }
-        }
-    }
-
-    private void send(ByteBuffer message) throws IOException {
         try {
-            requireWebSocket().sendBinary(message, true).get();
-        } catch (ExecutionException _) {
+            socket.send(DATA, bytes, from, length);
+        } catch (IOException _) {
             awaitRefusal(Deadline.after(REASON_WAIT));
             throw new SocketException("Broken pipe");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
         }
-    }
-
-    private synchronized WebSocket requireWebSocket() throws SocketException {
-        if (webSocket == null || isClosed) {
-            throw new SocketException("Socket closed");
-        }
-        return webSocket;
     }
 
     private synchronized boolean awaitNews(Optional<Deadline> until) throws InterruptedIOException {
@@ -193,12 +142,10 @@ final class PortForwardStream implements WebSocket.Listener {
     }
 
     void close() {
-        Optional<WebSocket> open;
         synchronized (this) {
             isClosed = true;
-            open = Optional.ofNullable(webSocket);
             notifyAll();
         }
-        open.ifPresent(WebSocket::abort);
+        socket.close();
     }
 }

@@ -77,25 +77,29 @@ public final class PortForwardTunnel implements SshTunnelPort {
         }
         var path = "/api/v1/namespaces/" + namespace + "/pods/" + pod + "/portforward?ports=" + endpoint.port();
         var broke = "the port-forward to the pod " + pod + " broke";
+        var channels = connect(endpoint, path, until);
         // Not `TunnelClosed`: etcd may have got a call that changes something.
-        var stream =
-                new PortForwardStream(() -> refuse(endpoint), () -> new SocketException(remember(endpoint, broke)));
+        var stream = new PortForwardStream(
+                channels, () -> refuse(endpoint), () -> new SocketException(remember(endpoint, broke)));
         var socket = new PortForwardSocket(stream, sockets::remove);
         sockets.add(socket);
         try {
-            client.openWebSocket(path, PortForwardStream.PROTOCOL, stream, until);
-            hasLoginFailed = false;
+            channels.startReceiving(stream);
             stream.awaitRefusal(Deadline.afterExactly(REFUSAL_WAIT));
             return socket;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
             socket.close();
-            throw switch (e) {
-                case KubernetesException failure ->
-                    isPodAbsent(failure) ? refuse(endpoint) : new TunnelClosed(remember(endpoint, failure.why()));
-                case ConnectException refused -> refused;
-                case TunnelClosed closed -> closed;
-                default -> new TunnelClosed(broke);
-            };
+            throw e instanceof ConnectException || e instanceof TunnelClosed ? e : new TunnelClosed(broke);
+        }
+    }
+
+    private ChannelSocket connect(Url endpoint, String path, Deadline until) throws IOException {
+        try {
+            var channels = client.openWebSocket(path, PortForwardStream.PROTOCOL, until);
+            hasLoginFailed = false;
+            return channels;
+        } catch (KubernetesException e) {
+            throw isPodAbsent(e) ? refuse(endpoint) : new TunnelClosed(remember(endpoint, e.why()));
         }
     }
 

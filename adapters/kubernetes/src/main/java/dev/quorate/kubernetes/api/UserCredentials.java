@@ -16,7 +16,7 @@ final class UserCredentials implements AutoCloseable {
 
     private final KubeconfigEntry user;
     private final Redactor redaction;
-    private final Optional<ExecPlugin> plugin;
+    private final Optional<CachedLogin> login;
     private final List<Map.Entry<String, String>> impersonation = new ArrayList<>();
     private volatile ClientIdentity last = ClientIdentity.NONE;
 
@@ -24,11 +24,6 @@ final class UserCredentials implements AutoCloseable {
             throws KubernetesException {
         this.user = config.user();
         this.redaction = redaction;
-        if (user.fields().hasNonNull("auth-provider")) {
-            throw user.refuse(
-                    "its user logs in with auth-provider, which I do not support",
-                    "Use your provider's exec plugin, such as kubelogin, or a token.");
-        }
         if (user.text("username").or(() -> user.text("password")).isPresent()) {
             throw user.refuse(
                     "its user has a password, which Kubernetes no longer accepts",
@@ -36,9 +31,7 @@ final class UserCredentials implements AutoCloseable {
         }
         var own = accept(readFiles());
         var _ = own.newKeyManagers();
-        plugin = user.fields().hasNonNull("exec") && own.equals(ClientIdentity.NONE)
-                ? Optional.of(new ExecPlugin(config, environment, clock, redaction))
-                : Optional.empty();
+        login = findLogin(config, own, environment, clock).map(found -> new CachedLogin(found, clock));
         user.text("as").ifPresent(name -> impersonate("User", name));
         user.text("as-uid").ifPresent(uid -> impersonate("Uid", uid));
         user.fields().path("as-groups").forEach(group -> impersonate("Group", group.asText()));
@@ -51,17 +44,49 @@ final class UserCredentials implements AutoCloseable {
         }
     }
 
+    /// As with kubectl, what the user has written wins over a login.
+    private Optional<Login> findLogin(
+            Kubeconfig config, ClientIdentity own, Map<String, String> environment, Clock clock)
+            throws KubernetesException {
+        if (user.fields().hasNonNull("auth-provider")) {
+            if (!user.fields().at("/auth-provider/name").asText().equals("oidc")) {
+                throw user.refuse(
+                        "its user logs in with an auth-provider other than oidc, which kubectl has dropped too",
+                        "Use your provider's exec plugin, such as kubelogin or gke-gcloud-auth-plugin.");
+            }
+            return own.token().isEmpty()
+                    ? Optional.of(new OidcLogin(config, environment, clock, redaction))
+                    : Optional.empty();
+        }
+        return user.fields().hasNonNull("exec") && own.equals(ClientIdentity.NONE)
+                ? Optional.of(new ExecPlugin(config, environment, redaction))
+                : Optional.empty();
+    }
+
     private void impersonate(String what, String value) {
         impersonation.add(Map.entry("Impersonate-" + what, value));
     }
 
     ClientIdentity fetch(Deadline until) throws KubernetesException {
-        return accept(plugin.isPresent() ? plugin.get().fetch(until) : readFiles());
+        var own = readFiles();
+        if (login.isEmpty()) {
+            return accept(own);
+        }
+        var granted = login.get().fetch(until);
+        return accept(
+                own.certificate().isEmpty()
+                        ? granted
+                        : new ClientIdentity(granted.token(), own.certificate(), own.key()));
     }
 
-    /// Takes note of a 401, so that a plugin runs again.
+    /// Whether a login is under way that has asked a person for something.
+    boolean isPrompting() {
+        return login.isPresent() && login.get().login().isPrompting();
+    }
+
+    /// Takes note of a 401, so that a login runs again.
     void reject(ClientIdentity identity) {
-        plugin.ifPresent(source -> source.reject(identity));
+        login.ifPresent(source -> source.reject(identity));
     }
 
     List<Map.Entry<String, String>> listHeaders(ClientIdentity identity) {
@@ -95,6 +120,6 @@ final class UserCredentials implements AutoCloseable {
 
     @Override
     public void close() {
-        plugin.ifPresent(ExecPlugin::close);
+        login.map(CachedLogin::login).ifPresent(Login::close);
     }
 }

@@ -1,13 +1,18 @@
 package dev.quorate.kubernetes.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -15,6 +20,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,7 +69,7 @@ final class ExecPluginTest extends ApiFixture {
         assertReadsPod(client);
         server.acceptOnly("the-next-token");
         write("token", "the-next-token");
-        clock.advance(ExecPlugin.PAUSE_BETWEEN_RUNS);
+        clock.advance(CachedLogin.PAUSE_BETWEEN_RUNS);
         assertReadsPod(client);
 
         server.acceptOnly("yet-another-token");
@@ -117,6 +124,32 @@ final class ExecPluginTest extends ApiFixture {
                 ProcessHandle.of(Long.parseLong(authority.read("pid").strip())).orElseThrow();
         client.close();
         Await.result("its end", plugin.onExit());
+    }
+
+    @Test
+    @ResourceLock(Resources.SYSTEM_ERR)
+    void a_device_code_is_shown_while_the_plugin_waits_and_the_login_waits_for_the_person() throws IOException {
+        var script = "printf 'Enter ABCD: ' >&2; until [ -e entered ]; do sleep 0.1; done\n" + PRINT_TOKEN;
+        var client = clientRunning(script, "interactiveMode: Never");
+        var shown = new ByteArrayOutputStream();
+        var usual = System.err;
+        System.setErr(new PrintStream(shown, true, StandardCharsets.UTF_8));
+        try {
+            failureOf(() -> LongDeadlines.except(() -> client.get(POD, Duration.ofMillis(1))));
+            Await.until("the code", () -> shown.toString(StandardCharsets.UTF_8).contains("Enter ABCD: "));
+        } finally {
+            System.setErr(usual);
+        }
+
+        var login = Deadline.start(() -> LongDeadlines.except(() -> {
+            client.awaitCredentials(Duration.ofMillis(1));
+            return true;
+        }));
+        assertThatThrownBy(() -> Deadline.afterExactly(BRIEFLY).await(login))
+                .isInstanceOf(SocketTimeoutException.class);
+        write("entered", "");
+        Await.result("the login", login);
+        assertThat(runs()).hasSize(1);
     }
 
     @Test

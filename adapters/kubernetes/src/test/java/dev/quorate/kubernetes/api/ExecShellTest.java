@@ -78,6 +78,15 @@ final class ExecShellTest extends ApiFixture {
     }
 
     @Test
+    void a_command_is_asked_for_only_once() {
+        server.on(EXEC, exchange -> exchange.refuse(408, "again"));
+        assertThat(run("true")).isInstanceOf(NotStarted.class);
+        assertThat(server.requests())
+                .filteredOn(request -> request.target().startsWith(EXEC))
+                .hasSize(1);
+    }
+
+    @Test
     void an_end_without_a_status_is_no_success() {
         server.on(EXEC, exchange -> {
             exchange.upgradeTo(FakeExec.PROTOCOL);

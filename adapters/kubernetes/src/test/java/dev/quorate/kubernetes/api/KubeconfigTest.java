@@ -3,8 +3,11 @@ package dev.quorate.kubernetes.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.testing.Await;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
+import dev.quorate.kubernetes.api.fake.FakeExec;
+import dev.quorate.kubernetes.api.fake.FakeProxy;
 import dev.quorate.kubernetes.api.fake.TestAuthority;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -69,6 +72,67 @@ final class KubeconfigTest extends ApiFixture {
     }
 
     @Test
+    void quoted_keys_as_terraform_writes_them_are_not_taken_for_json() throws IOException {
+        assertReadsPod(clientOf(server.kubeconfig(WITH_TOKEN).replaceAll("(?m)^([\\w-]+):", "\"$1\":")));
+    }
+
+    @Test
+    void only_the_first_document_counts() throws IOException {
+        assertReadsPod(clientOf(server.kubeconfig(WITH_TOKEN) + "---\n"));
+        assertReadsPod(clientOf("---\n" + server.kubeconfig(WITH_TOKEN) + "---\ncurrent-context: other\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "genpkey -algorithm ed25519, PRIVATE KEY",
+        "genpkey -algorithm ed25519, ED25519 PRIVATE KEY",
+        "genpkey -algorithm RSA, RSA PRIVATE KEY",
+        "genrsa -traditional, PRIVATE KEY"
+    })
+    void a_client_key_is_read_whatever_its_label_says(String command, String label) throws IOException {
+        authority.sign("alice", command);
+        write("alice.key", authority.read("alice.key").replaceAll("(RSA )?PRIVATE KEY", label));
+        assertReadsPod(clientAs("client-certificate: alice.crt, client-key: alice.key"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://, ''", "socks5://, ''", "socks5://bob:ses%40me@, bob:ses@me"})
+    void a_proxy_gets_the_urls_host_and_the_handshake_gets_tls_server_name(String start, String login)
+            throws IOException {
+        server.on(POD + "/exec", FakeExec::serve);
+        try (var proxy = new FakeProxy(server.port(), login)) {
+            var more = "{proxy-url: '" + start + proxy.address() + "', tls-server-name: " + TestAuthority.SERVER_NAME;
+            var client = clientOf(server.kubeconfig(WITH_TOKEN)
+                    .replace(server.url(), "https://localhost:" + server.port())
+                    .replace("{server", more + ", server"));
+
+            assertReadsPod(client);
+            assertThat(client.shell("store", "etcd-0", "helper").run(List.of("true"), _ -> {}, _ -> {}, Await.DEADLINE))
+                    .isEqualTo(new ContainerShell.Exited(0, ""));
+
+            assertThat(proxy.targets()).hasSize(2).containsOnly("localhost:" + server.port());
+            assertThat(server.requests()).hasSize(2).allSatisfy(request -> {
+                assertThat(request.serverNames()).contains(TestAuthority.SERVER_NAME);
+                assertThat(request.header("Host")).containsExactly("localhost:" + server.port());
+            });
+        }
+    }
+
+    @Test
+    void a_socks_proxy_in_the_environment_is_used_and_its_refusal_is_named() throws IOException {
+        try (var proxy = new FakeProxy(server.port(), "bob:sesame")) {
+            environment.put("HTTPS_PROXY", "socks5://bob:sesame@" + proxy.address());
+            assertReadsPod(clientAs(WITH_TOKEN));
+            assertThat(proxy.targets()).containsExactly("127.0.0.1:" + server.port());
+
+            environment.put("HTTPS_PROXY", "socks5://bob:guess@" + proxy.address());
+            assertThat(failureOf(() -> clientAs(WITH_TOKEN).get(POD, Await.DEADLINE))
+                            .why())
+                    .endsWith("because the proxy refuses the user and password");
+        }
+    }
+
+    @Test
     void a_pod_uses_its_service_account_and_follows_the_rotation_of_its_token() throws IOException {
         environment.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
         environment.put(
@@ -126,6 +190,7 @@ final class KubeconfigTest extends ApiFixture {
         assertReadsPod(
                 clientOf(byName.replace("{server", "{tls-server-name: " + TestAuthority.SERVER_NAME + ", server")));
         assertThat(server.requests().getFirst().serverNames()).contains(TestAuthority.SERVER_NAME);
+        assertThat(server.requests().getFirst().header("Host")).containsExactly("localhost:" + server.port());
     }
 
     @Test
@@ -176,7 +241,7 @@ final class KubeconfigTest extends ApiFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        auth-provider: {name: oidc}                     | auth-provider, which I do not support
+        auth-provider: {name: gcp}                      | auth-provider other than oidc
         username: bob, password: sesame                 | has a password
         token: [sesame                                  | line 4 is not valid YAML
         token: "sesame\\nsesame"                        | line break

@@ -6,8 +6,10 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
+import dev.quorate.kubernetes.api.fake.FakeHttp2Server;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,26 @@ final class KubernetesClientTest extends ApiFixture {
     }
 
     @Test
+    void requests_share_one_connection_until_it_hangs() throws IOException {
+        try (var modern = new FakeHttp2Server(authority)) {
+            var sharing = clientOf(server.kubeconfig(WITH_TOKEN).replace(server.url(), modern.url()));
+            sharing.logIn(Await.DEADLINE);
+            IntStream.range(0, 20)
+                    .mapToObj(_ -> Deadline.start(() -> sharing.get(POD, Await.DEADLINE)))
+                    .toList()
+                    .forEach(call -> Await.result("a call", call));
+            assertThat(modern.countAccepted()).isEqualTo(1);
+
+            modern.silenceOpenConnections();
+            assertThat(failureOf(() -> LongDeadlines.except(() -> sharing.get(POD, BRIEFLY)))
+                            .why())
+                    .contains("does not answer within");
+            assertThat(sharing.getText(POD, Await.DEADLINE)).isEqualTo("{}");
+            assertThat(modern.countAccepted()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void a_redirect_is_not_followed() {
         server.on(POD, exchange -> exchange.answer(302, "", "Location: " + server.url() + "/version"));
         assertThat(failureAt(POD).why()).contains("redirect");
@@ -68,7 +90,7 @@ final class KubernetesClientTest extends ApiFixture {
 
     @Test
     void an_answer_must_be_json_of_a_limited_size() {
-        for (var body : List.of("<html>", "", "\"" + "x".repeat(KubernetesClient.MAX_ANSWER_BYTES) + "\"")) {
+        for (var body : List.of("<html>", "", "\"" + "x".repeat(ApiServerRoute.MAX_ANSWER_BYTES) + "\"")) {
             server.on(POD, exchange -> exchange.answer(200, body));
             assertThat(failureAt(POD).kind()).isEqualTo(Kind.UNAVAILABLE);
         }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("programs")
 @Tag("slow")
@@ -101,6 +102,14 @@ final class KubernetesWriterTest extends ApiFixture {
                                 LongDeadlines.except(() -> client.patch(POD, JSON.createObjectNode(), false, BRIEFLY)))
                         .mayHaveActed())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {408, 503})
+    void a_change_is_not_repeated_when_the_answer_invites_that(int code) {
+        server.on(POD, exchange -> exchange.refuse(code, "again", "Retry-After: 0"));
+        assertThat(failureOf(() -> patch(FakePod.UID, false)).mayHaveActed()).isTrue();
+        assertThat(server.requests()).hasSize(1);
     }
 
     @Test

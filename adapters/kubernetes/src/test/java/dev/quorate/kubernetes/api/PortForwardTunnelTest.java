@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("programs")
 @Tag("slow")
@@ -118,6 +119,32 @@ final class PortForwardTunnelTest extends ApiFixture {
                     .isInstanceOf(SocketException.class);
             Await.until("no connection", () -> server.countConnections() == 0);
         }
+    }
+
+    @Test
+    void a_ping_amid_the_frames_of_a_message_is_answered() throws IOException {
+        onForward(exchange -> {
+            exchange.sendFrame(0x02, (byte) 0, (byte) 'a');
+            exchange.sendFrame(0x89, (byte) 'b');
+            exchange.sendFrame(0x80, exchange.receive());
+            exchange.finishForward();
+        });
+        try (var socket = open()) {
+            assertThat(socket.getInputStream()).hasContent("ab");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "could not find sandbox 5f1c",
+                "sandbox 5f1c is not running",
+                "PodSandbox with ID starting with 5f1c not found: ID does not exist",
+                "network namespace path of sandbox 5f1c is empty"
+            })
+    void a_sandbox_that_cri_o_misses_is_a_refusal(String words) {
+        onForward(exchange -> exchange.failForward("error forwarding port 2379 to pod 5f1c, uid : " + words));
+        assertThatThrownBy(this::openAndRead).isInstanceOf(ConnectException.class);
     }
 
     @Test

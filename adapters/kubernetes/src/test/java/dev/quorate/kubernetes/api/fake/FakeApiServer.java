@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +20,7 @@ public final class FakeApiServer implements AutoCloseable {
     private final SSLServerSocket listener;
     private final Thread acceptor;
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
+    private final Set<String> anonymousPaths = ConcurrentHashMap.newKeySet();
     private final List<FakeExchange> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile String token = TOKEN;
@@ -43,8 +45,18 @@ public final class FakeApiServer implements AutoCloseable {
         handlers.put(path, handler);
     }
 
+    /// For a path that needs no credentials.
+    public void onAnonymous(String path, Handler handler) {
+        anonymousPaths.add(path);
+        on(path, handler);
+    }
+
     public void acceptOnly(String newToken) {
         token = newToken;
+    }
+
+    public int port() {
+        return listener.getLocalPort();
     }
 
     public String url() {
@@ -85,10 +97,11 @@ public final class FakeApiServer implements AutoCloseable {
         try (socket) {
             var exchange = new FakeExchange(socket);
             requests.add(exchange);
-            if (exchange.clientCertificate().isPresent()
+            var path = exchange.target().replaceFirst("\\?.*", "");
+            if (anonymousPaths.contains(path)
+                    || exchange.clientCertificate().isPresent()
                     || exchange.header("Authorization").contains("Bearer " + token)) {
-                handlers.getOrDefault(
-                                exchange.target().replaceFirst("\\?.*", ""), other -> other.refuse(404, "not found"))
+                handlers.getOrDefault(path, other -> other.refuse(404, "not found"))
                         .handle(exchange);
             } else {
                 exchange.refuse(401, "Unauthorized");

@@ -188,6 +188,12 @@ public final class FakeExchange {
                 : ByteBuffer.allocate(1 + bytes.length).put(1, bytes).array();
     }
 
+    /// Sends a frame of at most 125 bytes. `head` has its kind, and whether it ends the message.
+    public void sendFrame(int head, byte... content) throws IOException {
+        var frame = ByteBuffer.allocate(2 + content.length).put((byte) head).put((byte) content.length);
+        socket.getOutputStream().write(frame.put(content).array());
+    }
+
     /// Ends a port-forward in order, as when the pod closes its connection.
     public void finishForward() throws IOException {
         socket.getOutputStream().write(new byte[] {(byte) (FINAL | CLOSE), 2, 0x03, (byte) 0xe8});
