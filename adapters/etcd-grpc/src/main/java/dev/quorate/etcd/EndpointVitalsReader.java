@@ -11,6 +11,7 @@ import dev.quorate.etcd.connection.BotCertificateFiles;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.PortProbe;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.grpc.Deadline;
@@ -24,7 +25,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
+/// Reads the parts of an endpoint's vitals side by side, each over a connection of its own. Through a costly tunnel
+/// there is `idle`, and the requests over HTTP take turns on one connection.
 record EndpointVitalsReader(
         EtcdAccess access,
         TlsContextCache trust,
@@ -32,7 +34,8 @@ record EndpointVitalsReader(
         KeyspaceReader contents,
         DeadlineExecutor executor,
         Clock clock,
-        AtomicReference<Optional<BotCertificateFiles>> lastFiles) {
+        AtomicReference<Optional<BotCertificateFiles>> lastFiles,
+        Optional<IdleSockets> idle) {
 
     Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = GrpcDeadlines.after(within);
@@ -40,7 +43,12 @@ record EndpointVitalsReader(
         var metrics = startIfWanted(counts || parts.contains(Vitals.Part.METRICS), () -> readMetrics(endpoint, within));
         var keys =
                 startIfWanted(counts, () -> contents.readKeyHistory(endpoint, awaitMetrics(metrics, within), deadline));
-        var gateway = startIfWanted(parts.contains(Vitals.Part.GATEWAY), () -> hasGateway(endpoint, within));
+        var gateway = startIfWanted(parts.contains(Vitals.Part.GATEWAY), () -> {
+            if (idle.isPresent()) {
+                var _ = awaitMetrics(metrics, within);
+            }
+            return hasGateway(endpoint, within);
+        });
         var launch = startIfWanted(parts.contains(Vitals.Part.LAUNCH), () -> readLaunch(endpoint, within));
         var denial = startIfWanted(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.findDenial(endpoint, within));
         var kubernetes =
@@ -112,6 +120,9 @@ record EndpointVitalsReader(
     }
 
     private EtcdHttpConnection connect(Url endpoint, Duration within) {
+        if (idle.isPresent()) {
+            return EtcdHttpConnection.reuse(endpoint, trust, access.tunnel().orElseThrow(), idle.get(), within);
+        }
         return EtcdHttpConnection.open(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within);
     }
 

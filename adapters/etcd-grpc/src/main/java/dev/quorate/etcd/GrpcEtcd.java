@@ -17,6 +17,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDialer;
+import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import dev.quorate.etcd.snapshot.SnapshotChecksum;
@@ -34,7 +35,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
-/// own. Only polls, and observations through a costly tunnel, reuse theirs.
+/// own. Only polls, and reads through a costly tunnel, reuse theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final DeadlineExecutor executor;
     private final GrpcDialer dialer;
@@ -61,7 +62,14 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         rootCheck = new RootRoleProbe(authTokens);
         var contents = new KeyspaceReader(dialer, authTokens, access.snapshotDirectory());
         vitalsReader = new EndpointVitalsReader(
-                access, contextCache, rootCheck, contents, executor, clock, new AtomicReference<>(Optional.empty()));
+                access,
+                contextCache,
+                rootCheck,
+                contents,
+                executor,
+                clock,
+                new AtomicReference<>(Optional.empty()),
+                dialer.isCostlyToDial() ? Optional.of(new IdleSockets()) : Optional.empty());
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 

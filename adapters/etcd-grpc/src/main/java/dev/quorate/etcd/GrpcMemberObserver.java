@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
+import dev.quorate.etcd.connection.ChannelLease;
 import dev.quorate.etcd.connection.ChannelPool;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -24,16 +25,13 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Channel;
-import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /// Observes one member: Status, a linearizable read, then the list and the alarms. It uses raw stubs, because jetcd's
 /// client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
@@ -51,14 +49,10 @@ final class GrpcMemberObserver {
     /// A connection that has timed out gets a third of the next poll to show that it lives.
     private static final int LIVENESS_DIVISOR = 3;
 
-    /// Through a costly tunnel, an observation leaves its connection open this long, for a run's next one.
-    private static final Duration REUSE_TIME = Duration.ofSeconds(3);
-
     private final GrpcDialer dialer;
     private final AuthTokens authTokens;
     private final AnonymousStatusReader statusReader;
     private final ChannelPool pool = new ChannelPool();
-    private final ChannelPool recentlyUsed = new ChannelPool();
     private volatile Runnable onDisconnect = () -> {};
 
     GrpcMemberObserver(GrpcDialer dialer, AuthTokens authTokens, AnonymousStatusReader statusReader) {
@@ -72,34 +66,16 @@ final class GrpcMemberObserver {
 
     Observation observe(Url endpoint, Duration within) throws NoStatusException {
         var deadline = GrpcDeadlines.after(within);
-        var recent = takeRecentlyUsed(endpoint);
+        var lease = dialer.lease(endpoint, within);
         try {
-            return observeOnChannel(
-                    recent.orElseGet(() -> dialToObserve(endpoint, within)), endpoint, deadline, within);
+            return observeOnChannel(lease, endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
             // A token can expire between two calls. Only a new connection tells why an old one has broken.
-            if ((authTokens.hasLogin() && CallFailure.of(e).needsNewToken()) || (recent.isPresent() && !isTimeout(e))) {
-                return observeOnChannel(dialToObserve(endpoint, within), endpoint, deadline, within);
+            if ((authTokens.hasLogin() && CallFailure.of(e).needsNewToken()) || (lease.isReused() && !isTimeout(e))) {
+                return observeOnChannel(dialer.leaseNew(endpoint, within), endpoint, deadline, within);
             }
             throw e;
         }
-    }
-
-    private Optional<PooledChannel> takeRecentlyUsed(Url endpoint) {
-        var old = recentlyUsed.take(endpoint);
-        var usable = old.filter(connection -> connection.channel().getState(false) == ConnectivityState.READY);
-        if (usable.isEmpty()) {
-            old.ifPresent(PooledChannel::close);
-        }
-        return usable;
-    }
-
-    private PooledChannel dialToObserve(Url endpoint, Duration within) {
-        var builder = dialer.channelBuilder(endpoint, within);
-        if (dialer.isCostlyToDial()) {
-            builder.idleTimeout(REUSE_TIME.toMillis(), TimeUnit.MILLISECONDS);
-        }
-        return new PooledChannel(builder.build());
     }
 
     /// Reuses the pooled connection. If that turns out to be broken, a new one gets the rest of the time.
@@ -178,27 +154,23 @@ final class GrpcMemberObserver {
 
     void close() {
         pool.close();
-        recentlyUsed.close();
     }
 
-    private Observation observeOnChannel(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
+    private Observation observeOnChannel(ChannelLease lease, Url endpoint, Deadline deadline, Duration within)
             throws NoStatusException {
-        var channel = connection.channel();
-        var isReusable = false;
+        var channel = lease.channel();
         try {
             var authed = authTokens.authenticate(channel, endpoint, deadline, ANONYMOUS_TIME);
             var status = readStatus(authed, deadline);
             var reading = readFromQuorum(authed, deadline, status, within, true);
-            isReusable = dialer.isCostlyToDial() && !deadline.isExpired();
+            if (!deadline.isExpired()) {
+                lease.keep();
+            }
             return new Observation(status, reading);
         } catch (AuthTokens.NoTokenException noToken) {
             return observeWithoutLogin(channel, endpoint, deadline, within, noToken);
         } finally {
-            if (isReusable) {
-                recentlyUsed.release(endpoint, connection);
-            } else {
-                connection.close();
-            }
+            lease.close();
         }
     }
 

@@ -107,11 +107,12 @@ final class KeyspaceReader {
     }
 
     private <T> T callMember(Url endpoint, Deadline deadline, Function<Channel, T> call) {
-        var channel = channelBuilder(endpoint).build();
-        try {
-            return call.apply(authenticate(channel, endpoint, deadline));
-        } finally {
-            channel.shutdownNow();
+        try (var lease = dialer.lease(endpoint, NetworkDeadline.of(CONNECT_TIMEOUT))) {
+            var result = call.apply(authenticate(lease.channel(), endpoint, deadline));
+            if (!deadline.isExpired()) {
+                lease.keep();
+            }
+            return result;
         }
     }
 

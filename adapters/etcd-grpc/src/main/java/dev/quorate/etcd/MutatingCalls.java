@@ -86,7 +86,7 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
 
     /// Uses a bare channel, because jetcd does not know the CORRUPT alarm.
     private CallOutcome disarmAlarms(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
-        return logins.callMaintenance(via, within, etcd -> {
+        return logins.callMaintenanceAlone(via, within, etcd -> {
             var raised = etcd.alarm(GrpcMessages.listAlarmsRequest()).getAlarmsList().stream()
                     .filter(which)
                     .toList();

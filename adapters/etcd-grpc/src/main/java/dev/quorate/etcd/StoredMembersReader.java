@@ -16,7 +16,7 @@ import java.time.Duration;
 record StoredMembersReader(AuthTokens logins) {
     StoredMembers readMembers(Url endpoint, Duration within) {
         try {
-            return logins.callMaintenance(endpoint, within, StoredMembersReader::scanSnapshot);
+            return logins.callMaintenanceAlone(endpoint, within, StoredMembersReader::scanSnapshot);
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return new StoredMembers.Unread(
                     NoAnswerCause.of(e, endpoint, within).clause());

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
 import dev.quorate.contract.RealCluster;
+import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals.Part;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
@@ -20,6 +22,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -161,6 +164,35 @@ final class GlanceTest {
         Await.value(
                 "all are closed",
                 () -> Optional.of(tunnel.sockets).filter(all -> all.stream().allMatch(Socket::isClosed)));
+    }
+
+    @Test
+    void a_whole_diagnosis_opens_two_connections_through_a_costly_tunnel_and_outlives_a_restart() {
+        start(1);
+        awaitRead(member);
+        Users.require(member);
+        etcd.close();
+        var tunnel = new PlainTunnel(true);
+        etcd = connect(Optional.of(Users.ROOT), Optional.of(tunnel));
+
+        diagnose();
+        assertThat(tunnel.sockets).hasSize(2);
+
+        cluster.killMember(0);
+        cluster.startMember(0);
+        Listening.await(member);
+        awaitRead(member);
+        diagnose();
+    }
+
+    private void diagnose() {
+        assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        var first = etcd.readVitals(member, Set.of(Part.METRICS, Part.GATEWAY), Await.DEADLINE);
+        assertThat(first.samples()).hasSize(1);
+        assertThat(first.gateway()).contains(true);
+        assertThat(etcd.readHash(member, 0, Await.DEADLINE)).isNotInstanceOf(DataHash.Failed.class);
+        var second = etcd.readVitals(member, Set.of(Part.KEY_HISTORY), Await.DEADLINE);
+        assertThat(second.samples()).hasSize(1);
     }
 
     @Test

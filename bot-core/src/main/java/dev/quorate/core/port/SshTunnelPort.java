@@ -24,7 +24,7 @@ public interface SshTunnelPort extends AutoCloseable {
     /// Connects to the endpoint. If the member or its host is at fault, throws what a direct connection would throw.
     Socket open(Url endpoint, Duration deadline) throws IOException;
 
-    /// Whether a connection costs so much that observations which follow each other closely should share one.
+    /// Whether a connection costs so much that reads which follow each other closely should share one.
     default boolean isCostlyToOpen() {
         return false;
     }

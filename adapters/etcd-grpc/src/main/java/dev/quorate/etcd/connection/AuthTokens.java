@@ -95,23 +95,35 @@ public final class AuthTokens {
         return ClientInterceptors.intercept(channel, token.toInterceptor());
     }
 
-    /// Makes calls over a new, authenticated channel, and closes it. Login and calls share one deadline.
+    /// Makes calls that change nothing, over an authenticated channel. Login and calls share one deadline.
     public <T> T callMember(Url endpoint, Duration within, BiFunction<Channel, Deadline, T> calls) {
+        return callOn(dialer.lease(endpoint, within), endpoint, within, calls);
+    }
+
+    private <T> T callOn(ChannelLease lease, Url endpoint, Duration within, BiFunction<Channel, Deadline, T> calls) {
         var deadline = GrpcDeadlines.after(within);
-        var channel = dialer.openChannel(endpoint, within);
-        try {
-            return calls.apply(authenticate(channel, endpoint, deadline), deadline);
-        } finally {
-            channel.shutdownNow();
+        try (lease) {
+            var result = calls.apply(authenticate(lease.channel(), endpoint, deadline), deadline);
+            if (!deadline.isExpired()) {
+                lease.keep();
+            }
+            return result;
         }
     }
 
     /// Does the same with a stub of etcd's maintenance API.
     public <T> T callMaintenance(Url endpoint, Duration within, Function<MaintenanceBlockingStub, T> calls) {
-        return callMember(endpoint, within, (channel, deadline) -> {
-            var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
-            return calls.apply(etcd);
-        });
+        return callMember(endpoint, within, withMaintenanceStub(calls));
+    }
+
+    /// Does the same over a connection of its own, for a call that changes something or streams a snapshot.
+    public <T> T callMaintenanceAlone(Url endpoint, Duration within, Function<MaintenanceBlockingStub, T> calls) {
+        return callOn(dialer.leaseAlone(endpoint, within), endpoint, within, withMaintenanceStub(calls));
+    }
+
+    private static <T> BiFunction<Channel, Deadline, T> withMaintenanceStub(Function<MaintenanceBlockingStub, T> calls) {
+        return (channel, deadline) ->
+                calls.apply(MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline));
     }
 
     private Token obtainToken(ManagedChannel channel, Url endpoint, Deadline deadline, Duration reservedTime) {
@@ -200,22 +212,21 @@ public final class AuthTokens {
     }
 
     private Token logIn(Url endpoint, Duration within) {
-        var channel = dialer.openChannel(endpoint, within);
-        try {
+        try (var lease = dialer.lease(endpoint, within)) {
+            var channel = lease.channel();
             var deadline = GrpcDeadlines.after(within);
             if (unansweredLogins.remove(endpoint)) {
                 sendFillerWrites(channel, deadline);
             }
             var token = requestToken(login.orElseThrow(), channel, deadline);
             tokens.put(endpoint, token);
+            lease.keep();
             return token;
         } catch (StatusRuntimeException e) {
             if (CallFailure.of(e).code() == Status.Code.DEADLINE_EXCEEDED) {
                 unansweredLogins.add(endpoint);
             }
             throw e;
-        } finally {
-            channel.shutdownNow();
         }
     }
 

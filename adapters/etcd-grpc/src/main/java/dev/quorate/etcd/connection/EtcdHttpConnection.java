@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import javax.net.ssl.SSLContext;
 
 /// HTTP to one member, for one observation or call with one deadline. It follows no redirects and never retries, so
 /// each request goes to this member, once.
@@ -43,13 +44,24 @@ public final class EtcdHttpConnection implements AutoCloseable {
             Optional<EtcdAccess.Login> login,
             ExecutorService executor,
             Duration within) {
-        var tls = Optional.of(endpoint)
-                .filter(url -> url.scheme().equals("https"))
-                .map(_ -> ((JdkSslContext) contextCache.context()).context());
-        var transport = tunnel.filter(way -> way.carries(endpoint))
-                .<EtcdHttpTransport>map(way -> new TunneledHttpTransport(way, endpoint, tls))
+        var tls = findTls(endpoint, contextCache);
+        var transport = tunnel.<EtcdHttpTransport>map(
+                        way -> new TunneledHttpTransport(way, endpoint, tls, Optional.empty()))
                 .orElseGet(() -> DirectHttpTransport.of(tls, executor, within));
         return new EtcdHttpConnection(transport, endpoint, login.map(EtcdHttpConnection::basicAuthHeader), within);
+    }
+
+    /// Only for requests that change nothing: one is sent again if the connection from `idle` turns out to be broken.
+    public static EtcdHttpConnection reuse(
+            Url endpoint, TlsContextCache contextCache, SshTunnelPort tunnel, IdleSockets idle, Duration within) {
+        var transport = new TunneledHttpTransport(tunnel, endpoint, findTls(endpoint, contextCache), Optional.of(idle));
+        return new EtcdHttpConnection(transport, endpoint, Optional.empty(), within);
+    }
+
+    private static Optional<SSLContext> findTls(Url endpoint, TlsContextCache contextCache) {
+        return endpoint.scheme().equals("https")
+                ? Optional.of(((JdkSslContext) contextCache.context()).context())
+                : Optional.empty();
     }
 
     /// The v2 API takes the password itself, with each request.

@@ -14,22 +14,29 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// Opens a new connection to exactly one endpoint for each observation or call. A reused connection could be stale
-/// after an outage, with its own back-off. A direct one costs about a millisecond and is never stale.
+/// after an outage, with its own back-off. A direct one costs about a millisecond and is never stale. Only reads
+/// through a costly tunnel share theirs.
 public final class GrpcDialer implements AutoCloseable {
     private static final long SHUTDOWN_QUIET_MILLIS = 250;
     private static final long SHUTDOWN_MAX_MILLIS = 2000;
+
+    /// Through a costly tunnel, a connection waits this long for the next read. That spans a diagnosis' two samples.
+    static final Duration REUSE_TIME = Duration.ofSeconds(8);
 
     private final TlsContextCache contextCache;
     private final Optional<SshTunnelPort> tunnel;
     private final ExecutorService executor;
     private final SharedEventLoops shared;
     private final EventLoopGroup loops;
+    private final Map<Url, ChannelLease.Shared> latest = new ConcurrentHashMap<>();
 
     public GrpcDialer(
             TlsContextCache contextCache,
@@ -46,6 +53,29 @@ public final class GrpcDialer implements AutoCloseable {
     /// Returns a bare channel, for the calls that jetcd's client gets wrong. It connects on the first call.
     public ManagedChannel openChannel(Url endpoint, Duration connectWithin) {
         return channelBuilder(endpoint, connectWithin).build();
+    }
+
+    /// Returns a connection for calls that change nothing. Through a costly tunnel it may be that of other reads.
+    public ChannelLease lease(Url endpoint, Duration connectWithin) {
+        return Optional.ofNullable(latest.get(endpoint))
+                .flatMap(ChannelLease.Shared::join)
+                .orElseGet(() -> leaseNew(endpoint, connectWithin));
+    }
+
+    public ChannelLease leaseNew(Url endpoint, Duration connectWithin) {
+        if (!isCostlyToDial()) {
+            return leaseAlone(endpoint, connectWithin);
+        }
+        var builder = channelBuilder(endpoint, connectWithin).idleTimeout(REUSE_TIME.toSeconds(), TimeUnit.SECONDS);
+        var fresh = new ChannelLease.Shared(builder.build(), false);
+        var lease = fresh.leaseFirst();
+        Optional.ofNullable(latest.put(endpoint, fresh)).ifPresent(ChannelLease.Shared::retire);
+        return lease;
+    }
+
+    /// Returns a new connection that nobody else gets, and that ends with the lease.
+    ChannelLease leaseAlone(Url endpoint, Duration connectWithin) {
+        return new ChannelLease.Shared(openChannel(endpoint, connectWithin), true).leaseFirst();
     }
 
     public boolean isCostlyToDial() {
@@ -124,6 +154,7 @@ public final class GrpcDialer implements AutoCloseable {
 
     @Override
     public void close() {
+        latest.values().forEach(ChannelLease.Shared::retire);
         shared.release();
     }
 
