@@ -19,20 +19,49 @@ import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.wal.WalReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Runs the scripts for a host's data in a container. The log must be in the data directory. Thread-safe.
-public record ContainerVolumeScripts(Redactor redaction) implements VolumeScripts {
+/// Runs the scripts for a host's data in a container. `walDirectory` is empty if the log is in the data
+/// directory. Thread-safe.
+public record ContainerVolumeScripts(Redactor redaction, String walDirectory) implements VolumeScripts {
+    public ContainerVolumeScripts(Redactor redaction) {
+        this(redaction, "");
+    }
+
+    @Override
+    public VolumeScripts withWalDirectory(String directory) {
+        return new ContainerVolumeScripts(redaction, directory);
+    }
+
+    @Override
+    public Optional<String> readHook(ContainerShell shell, String path, Duration deadline) {
+        if (!ScriptArguments.isPath(path)) {
+            return Optional.empty();
+        }
+        var command = ScriptCommand.of(HostScript.READ_HOOK, path);
+        if (new ContainerScriptRunner(shell).run(command, Deadline.after(deadline))
+                instanceof ScriptOutcome.Exited exited) {
+            var report = ScriptOutput.parse(exited.out());
+            if (report.has("end")) {
+                var text = new String(Base64.getMimeDecoder().decode(report.text("hook")), StandardCharsets.UTF_8);
+                return Optional.of(redaction.redact(text));
+            }
+        }
+        return Optional.empty();
+    }
+
     @Override
     public Look look(ContainerShell shell, String dataDirectory, Duration deadline) {
-        if (!ScriptArguments.isPath(dataDirectory)) {
+        if (!ScriptArguments.isPath(dataDirectory) || !(walDirectory.isEmpty() || ScriptArguments.isPath(walDirectory))) {
             return new NotSeen("the path of the data directory contains characters that I do not allow in a command");
         }
-        var command = ScriptCommand.of(HostScript.LOOK_AT_VOLUME, dataDirectory);
+        var command = ScriptCommand.of(HostScript.LOOK_AT_VOLUME, dataDirectory).withWalDirectory(walDirectory);
         return switch (new ContainerScriptRunner(shell).run(command, Deadline.after(deadline))) {
             case ScriptOutcome.NotSent(_, var why, _) -> new NotSeen(why);
             case ScriptOutcome.Lost(_, var why) -> new NotSeen(why);
@@ -75,7 +104,7 @@ public record ContainerVolumeScripts(Redactor redaction) implements VolumeScript
                 .filter(probe -> probe instanceof Probe.MovableData || probe instanceof Probe.Space)
                 .toList();
         if (!possible.isEmpty()) {
-            results.putAll(new HostProbeRunner(redaction, "")
+            results.putAll(new HostProbeRunner(redaction, walDirectory)
                     .run(possible, new ContainerScriptRunner(shell), Deadline.after(deadline)));
         }
         return results;
@@ -83,11 +112,11 @@ public record ContainerVolumeScripts(Redactor redaction) implements VolumeScript
 
     @Override
     public CallOutcome setAside(ContainerShell shell, Action.SetAside action, Duration deadline) {
-        return new HostActionRunner(redaction, "")
+        return new HostActionRunner(redaction, walDirectory)
                 .setAsideOnVolume(action, new ContainerScriptRunner(shell), Deadline.after(deadline));
     }
 
     private WalReader walReader(ContainerShell shell, String dataDirectory, Duration deadline) {
-        return new WalReader(redaction, new ContainerScriptRunner(shell), dataDirectory, "", Deadline.after(deadline));
+        return new WalReader(redaction, new ContainerScriptRunner(shell), dataDirectory, walDirectory, Deadline.after(deadline));
     }
 }

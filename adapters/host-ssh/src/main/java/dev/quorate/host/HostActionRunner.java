@@ -56,6 +56,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     /// In a container, the data directory may be directly below the root.
     CallOutcome setAsideOnVolume(Action.SetAside action, ScriptRunner container, Deadline deadline) {
         return validateDataPath(action.dataDirectory() + "/member", action.suffix())
+                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"))
                 .<CallOutcome>map(fault -> refuseToSend(action, fault))
                 .orElseGet(() ->
                         send(action, buildCommand(action), container, deadline).outcome());

@@ -9,7 +9,9 @@ import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -59,10 +61,35 @@ record EtcdContainer(JsonNode pod, JsonNode json) {
                 Optional.of(json.path("livenessProbe"))
                         .filter(JsonNode::isObject)
                         .map(EtcdContainer::toPatience),
-                redaction.redactWords(
-                        Fields.texts(json.at("/lifecycle/preStop/exec/command")).toList()),
-                Optional.empty());
+                redaction.redactWords(readPreStop()),
+                Optional.empty(),
+                listProbes(redaction),
+                Fields.items(json.path("volumeMounts"))
+                        .map(mount -> TextEscaper.escapeLine(Fields.text(mount.path("mountPath"))))
+                        .toList());
         return template.with(new ContainerMounts(this).findDataVolume(template, variables));
+    }
+
+    /// A hook that calls a URL is given as `GET PATH`. One that only sleeps is left out.
+    private List<String> readPreStop() {
+        var hook = json.at("/lifecycle/preStop");
+        return hook.has("httpGet")
+                ? List.of("GET", Fields.text(hook.at("/httpGet/path")))
+                : Fields.texts(hook.at("/exec/command")).toList();
+    }
+
+    private List<PodTemplate.KubeletProbe> listProbes(SettingRedactor redaction) {
+        var probes = new ArrayList<PodTemplate.KubeletProbe>();
+        for (var kind : PodTemplate.KubeletProbe.Kind.values()) {
+            var probe = json.path(kind.name().toLowerCase(Locale.ROOT) + "Probe");
+            if (probe.isObject()) {
+                var words = probe.has("httpGet")
+                        ? List.of(Fields.text(probe.at("/httpGet/path")))
+                        : Fields.texts(probe.at("/exec/command")).toList();
+                probes.add(new PodTemplate.KubeletProbe(kind, String.join(" ", redaction.redactWords(words))));
+            }
+        }
+        return probes;
     }
 
     private static Duration toPatience(JsonNode probe) {

@@ -62,7 +62,7 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
     private CallOutcome setAside(Action.SetAside action, String helper) {
         return requireHelper(helper)
                 .or(this::requireStopped)
-                .orElseGet(() -> access.scripts()
+                .orElseGet(() -> access.scriptsFor(pod)
                         .setAside(
                                 access.writer().shell(pod.namespace(), pod.name(), helper),
                                 action,

@@ -196,7 +196,7 @@ public final class PodHosts implements HostPort {
             return pod.findHelper(Optional.empty())
                     .map(helper -> access.writer().shell(set.namespace(), name, helper))
                     .map(shell -> read.apply(
-                            new VolumeAccess(pod.supervisor(), access.scripts(), shell, requests.timeLeft())))
+                            new VolumeAccess(pod.supervisor(), access.scriptsFor(pod), shell, requests.timeLeft())))
                     .orElseGet(() -> failed.apply(noHelper));
         } catch (KubernetesException e) {
             return failed.apply(e.why());

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-/// Observes a pod as a host: its facts, whether the bot may repair it, and what a helper sees on its volume.
-/// Thread-safe.
+/// Observes a pod as a host: its facts, whether the bot may repair it, its hook, and what a helper sees on its
+/// volume. Thread-safe.
 final class PodObserver {
     private static final Duration RIGHT_SHARE_TIME = Duration.ofSeconds(2);
     private static final Pattern VERSION_TAG = Pattern.compile("[^@]*:v?([23]\\.\\d++\\.\\d++)[^/:@]*+(?:@.*)?");
@@ -28,6 +28,7 @@ final class PodObserver {
     private final Optional<RepairAccess> repairs;
     private final String namespace;
     private final SharedRequests<Boolean> reviews;
+    private final PodHookReader hooks;
     private final Map<String, Boolean> mayPatch = new ConcurrentHashMap<>();
 
     PodObserver(PodReader pods, Optional<RepairAccess> repairs, String namespace, Clock clock) {
@@ -35,6 +36,7 @@ final class PodObserver {
         this.repairs = repairs;
         this.namespace = namespace;
         this.reviews = new SharedRequests<>(clock, RIGHT_SHARE_TIME);
+        this.hooks = new PodHookReader(clock);
     }
 
     HostView.Facts observe(String name, Optional<HostFocus> focus, Requests requests) throws KubernetesException {
@@ -49,7 +51,16 @@ final class PodObserver {
         if (look.orElse(null) instanceof VolumeScripts.NotSeen(var why)) {
             unread.add("the volume of " + name + " cannot be read: " + why);
         }
-        var facts = complete(pod.facts(), repairs.filter(_ -> isAllowed).map(RepairAccess::helperImage), unread);
+        var allowed = isAllowed ? repairs : Optional.<RepairAccess>empty();
+        var read = pod.facts().repair();
+        var repair = new PodRepairFacts(
+                allowed.map(RepairAccess::helperImage),
+                read.usualImage(),
+                read.isHoldSeen(),
+                read.containers(),
+                repairs.map(RepairAccess::helperImage).orElse(read.shellImage()),
+                allowed.flatMap(access -> hooks.read(access, pod, requests)));
+        var facts = pod.facts().with(repair, unread);
         return toFacts(facts, look.filter(VolumeScripts.Seen.class::isInstance).map(VolumeScripts.Seen.class::cast));
     }
 
@@ -73,25 +84,8 @@ final class PodObserver {
                         .filter(_ -> pod.supervisor().fenced())
                         .map(path -> path.replaceFirst("/+$", "")));
         return directory.flatMap(path -> pod.findHelper(focus.map(HostFocus::unit))
-                .map(helper -> access.scripts()
+                .map(helper -> access.scriptsFor(pod)
                         .look(access.writer().shell(namespace, pod.name(), helper), path, requests.timeLeft())));
-    }
-
-    private static PodFacts complete(PodFacts pod, Optional<String> helperImage, List<String> unread) {
-        var read = pod.repair();
-        var repair = new PodRepairFacts(helperImage, read.usualImage(), read.isHoldSeen(), read.containers());
-        return new PodFacts(
-                pod.name(),
-                pod.ordinal(),
-                pod.set(),
-                pod.template(),
-                pod.status(),
-                pod.claim(),
-                pod.events(),
-                unread,
-                repair,
-                pod.configMapDigest(),
-                pod.unreadConfigMaps());
     }
 
     private static HostView.Facts toFacts(PodFacts pod, Optional<VolumeScripts.Seen> volume) {

@@ -79,6 +79,10 @@ record PodPatches(PodObject pod) {
         Fields.items(etcd().path("volumeMounts"))
                 .filter(mount -> !mount.has("subPath") && !mount.has("subPathExpr"))
                 .forEach(mounts::add);
+        if (!action.command().isEmpty()) {
+            join.remove("args");
+            action.command().forEach(join.putArray("command")::add);
+        }
         if (action.rewritesState()) {
             rewriteState(join.path("command"));
             rewriteState(join.path("args"));

@@ -55,7 +55,7 @@ final class PodProber {
         return pod.findHelper(Optional.empty())
                 .filter(_ -> !probes.isEmpty() && pod.supervisor().fenced())
                 .map(helper -> access.writer().shell(pod.namespace(), pod.name(), helper))
-                .map(shell -> access.scripts().probe(shell, probes, requests.timeLeft()))
+                .map(shell -> access.scriptsFor(pod).probe(shell, probes, requests.timeLeft()))
                 .orElse(Map.of());
     }
 

@@ -4,4 +4,8 @@ import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.kubernetes.api.KubernetesWriter;
 
 /// What it takes to change pods, and to look into their volumes. `helperImage` has a shell.
-public record RepairAccess(KubernetesWriter writer, VolumeScripts scripts, String helperImage) {}
+public record RepairAccess(KubernetesWriter writer, VolumeScripts scripts, String helperImage) {
+    VolumeScripts scriptsFor(PodObject pod) {
+        return scripts.withWalDirectory(pod.facts().template().walDirectory());
+    }
+}

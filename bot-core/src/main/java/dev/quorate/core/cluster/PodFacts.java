@@ -63,6 +63,21 @@ public record PodFacts(
         this(name, ordinal, set, template, status, claim, events, unread, PodRepairFacts.NONE);
     }
 
+    public PodFacts with(PodRepairFacts otherRepair, List<String> otherUnread) {
+        return new PodFacts(
+                name,
+                ordinal,
+                set,
+                template,
+                status,
+                claim,
+                events,
+                otherUnread,
+                otherRepair,
+                configMapDigest,
+                unreadConfigMaps);
+    }
+
     /// Returns the arguments of kubectl that keep a volume when its claim is gone.
     public static String retainCommand(String volume) {
         return "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";
@@ -79,6 +94,11 @@ public record PodFacts(
                         || now.restarts() > 0
                         || now.lastExit().isPresent())
                 .isPresent();
+    }
+
+    /// Whether a Service sends clients to it.
+    public boolean isReady() {
+        return status.filter(now -> now.isReady() && now.deleted().isEmpty()).isPresent();
     }
 
     /// Whether kubelet has last said that etcd's container runs.

@@ -10,8 +10,18 @@ import java.util.stream.Stream;
 /// - `usualImage`: the image of etcd's container without a hold; empty if that is not known
 /// - `isHoldSeen`: whether the pod is held and kubelet has acted on that, so that the status is not from before
 /// - `containers`: the pod's ephemeral containers, the oldest first
+/// - `shellImage`: the image for a helper, also if a person adds that
+/// - `hookScript`: the text of the file that the preStop hook runs, without secrets; empty if it was not read
 public record PodRepairFacts(
-        Optional<String> helperImage, Optional<String> usualImage, boolean isHoldSeen, List<Ephemeral> containers) {
+        Optional<String> helperImage,
+        Optional<String> usualImage,
+        boolean isHoldSeen,
+        List<Ephemeral> containers,
+        String shellImage,
+        Optional<String> hookScript) {
+    /// It names its registry, because CRI-O refuses a short name that could be in several.
+    public static final String DEFAULT_HELPER_IMAGE = "docker.io/library/busybox:1.37";
+
     public static final PodRepairFacts NONE = new PodRepairFacts(Optional.empty(), Optional.empty(), false, List.of());
 
     /// The file with the Role that allows repairs.
@@ -25,6 +35,18 @@ public record PodRepairFacts(
 
     public PodRepairFacts {
         containers = List.copyOf(containers);
+    }
+
+    /// Creates the facts of a pod whose hook was not read.
+    public PodRepairFacts(
+            Optional<String> helperImage, Optional<String> usualImage, boolean isHoldSeen, List<Ephemeral> containers) {
+        this(
+                helperImage,
+                usualImage,
+                isHoldSeen,
+                containers,
+                helperImage.orElse(DEFAULT_HELPER_IMAGE),
+                Optional.empty());
     }
 
     /// Kubernetes never restarts an ephemeral container, and never takes one out of its pod.

@@ -3,10 +3,12 @@ package dev.quorate.core.cluster;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// How a pod of a StatefulSet starts etcd. Texts are without secrets.
 ///
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 /// - `liveness`: how long etcd may fail its liveness probe before kubelet kills it; empty without that probe
 /// - `preStop`: the command of that hook; none if there is no such command
 /// - `dataVolume`: the volume on which the data directory lies; empty if it lies on none, or is not known
+/// - `mountPaths`: where the container mounts volumes, also that one
 public record PodTemplate(
         String container,
         String image,
@@ -25,15 +28,61 @@ public record PodTemplate(
         Optional<String> memoryLimit,
         Optional<Duration> liveness,
         List<String> preStop,
-        Optional<Volume> dataVolume) {
+        Optional<Volume> dataVolume,
+        List<KubeletProbe> probes,
+        List<String> mountPaths) {
 
     /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
     public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
+
+    private static final Pattern HEALTH_REQUEST =
+            Pattern.compile("(?:^|:\\d+)/health(?![\\w./-])|\\bendpoint\\s+health\\b|/etcd/healthcheck\\.sh");
 
     public PodTemplate {
         command = List.copyOf(command);
         environment = new TreeMap<>(environment);
         preStop = List.copyOf(preStop);
+        probes = List.copyOf(probes);
+        mountPaths = List.copyOf(mountPaths);
+    }
+
+    /// Creates a template whose probes and mounts are not known.
+    public PodTemplate(
+            String container,
+            String image,
+            List<String> command,
+            SortedMap<String, String> environment,
+            Optional<String> memoryLimit,
+            Optional<Duration> liveness,
+            List<String> preStop,
+            Optional<Volume> dataVolume) {
+        this(container, image, command, environment, memoryLimit, liveness, preStop, dataVolume, List.of(), List.of());
+    }
+
+    /// A probe of etcd's container. `request` is its HTTP path with the query, or its command. It is empty for a probe
+    /// that only connects.
+    public record KubeletProbe(Kind kind, String request) {
+        public enum Kind {
+            STARTUP,
+            LIVENESS,
+            READINESS
+        }
+
+        /// Whether it is known to fail on a sound member while the cluster has no quorum.
+        public boolean needsQuorum() {
+            return (asksHealth() && !request.contains("serializable=true"))
+                    || (request.matches("/readyz(\\?.*)?") && !request.contains("exclude=linearizable_read"));
+        }
+
+        /// Whether it is known to fail on every member while the database is full.
+        public boolean failsWhenFull() {
+            return asksHealth() && !request.contains("exclude=NOSPACE");
+        }
+
+        /// Bitnami's `healthcheck.sh` runs `etcdctl endpoint health`.
+        private boolean asksHealth() {
+            return HEALTH_REQUEST.matcher(request).find();
+        }
     }
 
     /// - `mountPath`: where etcd's container has it
@@ -45,7 +94,45 @@ public record PodTemplate(
             String name, String mountPath, Optional<String> claim, boolean isEmptyDir, boolean hasSubPath) {}
 
     public PodTemplate with(Optional<Volume> volume) {
-        return new PodTemplate(container, image, command, environment, memoryLimit, liveness, preStop, volume);
+        return new PodTemplate(
+                container, image, command, environment, memoryLimit, liveness, preStop, volume, probes, mountPaths);
+    }
+
+    public Optional<KubeletProbe> findProbe(KubeletProbe.Kind kind) {
+        return probes.stream().filter(probe -> probe.kind() == kind).findFirst();
+    }
+
+    /// As etcd's container sees it; empty if it is not known.
+    public String dataDirectory() {
+        return findDirectory("ETCD_DATA_DIR");
+    }
+
+    /// Empty if the write-ahead log is in its usual place in the data directory, or its place is not known.
+    public String walDirectory() {
+        var directory = findDirectory("ETCD_WAL_DIR");
+        return directory.equals(dataDirectory() + "/member/wal") ? "" : directory;
+    }
+
+    private String findDirectory(String variable) {
+        return setting(variable).orElse("").replaceFirst("/+$", "");
+    }
+
+    /// Returns the innermost mount that holds this path.
+    public Optional<String> findMountPath(String path) {
+        return mountPaths.stream()
+                .filter(mount -> (path + "/").startsWith(mount.replaceFirst("/*$", "/")))
+                .max(Comparator.comparingInt(String::length));
+    }
+
+    /// Returns the script that the preStop hook runs, if running that one file is all it does.
+    public Optional<String> findHookFile() {
+        var words = preStop.stream()
+                .dropWhile(word -> ExecStartArguments.isShell(word) || word.matches("-[a-z]+"))
+                .toList();
+        if (words.isEmpty() || words.getFirst().matches(".*/(sleep|etcdctl|true)")) {
+            return Optional.empty();
+        }
+        return Optional.of(words.getFirst().strip()).filter(word -> word.matches("(/[\\w.-]+)+"));
     }
 
     /// Returns a setting of etcd, named by its variable, from the flags or else from the variables. Empty if it is

@@ -92,7 +92,8 @@ public sealed interface HostCheck extends Check {
                 if (!data.path().equals(dataDirectory)) {
                     return Verdict.never("the data directory is " + data.path() + ", not " + dataDirectory);
                 }
-                return data.hasMember() || data.entries().contains("proxy")
+                var hasOldId = seen.pod(host).isPresent() && data.entries().contains("member_id");
+                return data.hasMember() || data.hasProxy() || hasOldId
                         ? Verdict.not(
                                 dataDirectory + " on " + host + " still contains " + String.join(", ", data.entries()))
                         : Verdict.holds(

@@ -64,7 +64,8 @@ public sealed interface PodAction extends Action.OnHost {
 
     /// Start etcd once in a held pod, in an ephemeral copy of its container, which is never restarted. After a
     /// failed start, the next `container` has a number appended. `variables` and `flags` override those of etcd.
-    /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell.
+    /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell. `command`, unless it is
+    /// empty, takes the place of the container's command and arguments.
     record StartInPod(
             PodTarget pod,
             String container,
@@ -72,11 +73,33 @@ public sealed interface PodAction extends Action.OnHost {
             Url peerUrl,
             SortedMap<String, String> variables,
             List<String> flags,
-            boolean rewritesState)
+            boolean rewritesState,
+            List<String> command)
             implements PodAction {
         public StartInPod {
             variables = new TreeMap<>(variables);
             flags = List.copyOf(flags);
+            command = List.copyOf(command);
+        }
+
+        /// Creates a start with the container's own command.
+        public StartInPod(
+                PodTarget pod,
+                String container,
+                String image,
+                Url peerUrl,
+                SortedMap<String, String> variables,
+                List<String> flags,
+                boolean rewritesState) {
+            this(pod, container, image, peerUrl, variables, flags, rewritesState, List.of());
+        }
+
+        /// This text is part of a plan's digest, and stored plans have no `command`.
+        @Override
+        public String toString() {
+            return "StartInPod[pod=" + pod + ", container=" + container + ", image=" + image + ", peerUrl=" + peerUrl
+                    + ", variables=" + variables + ", flags=" + flags + ", rewritesState=" + rewritesState
+                    + (command.isEmpty() ? "" : ", command=" + command) + "]";
         }
 
         @Override

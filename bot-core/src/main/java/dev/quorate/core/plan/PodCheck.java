@@ -140,6 +140,24 @@ public sealed interface PodCheck extends Check {
         }
     }
 
+    /// The pod passes its readiness probe, so that a Service sends clients to it.
+    record Ready(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return "the pod " + pod.name() + " is ready";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> facts.isReady()
+                            ? Verdict.holds(words())
+                            : Verdict.not("the pod " + pod.name() + " is not ready, so a Service sends it no clients"));
+        }
+    }
+
     /// The pod with this UID is gone, and the claim with that one is deleted.
     record Abandoned(PodTarget pod, String podUid, String claimUid) implements PodCheck {
         @Override

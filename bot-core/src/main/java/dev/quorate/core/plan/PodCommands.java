@@ -42,7 +42,7 @@ final class PodCommands {
     private static String describeSettings(PodAction.StartInPod start) {
         var variables = start.variables().entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
         var rewritten = start.rewritesState() ? Stream.of("--initial-cluster-state=existing") : Stream.<String>empty();
-        return Stream.of(variables, start.flags().stream(), rewritten)
+        return Stream.of(variables, start.command().stream(), start.flags().stream(), rewritten)
                 .flatMap(settings -> settings)
                 .collect(Collectors.joining(" "));
     }

@@ -18,7 +18,14 @@ import java.util.Optional;
 /// A container does not see the processes of another, and on some file systems not even their locks. So the caller
 /// must know from the pod's status that etcd is stopped.
 public interface VolumeScripts {
+    /// Returns the scripts for a member whose write-ahead log is in this directory; empty for the usual place.
+    VolumeScripts withWalDirectory(String directory);
+
     Look look(ContainerShell shell, String dataDirectory, Duration deadline);
+
+    /// Returns the text of a hook's script without secrets, from etcd's own container. A file that is not there has
+    /// an empty text. Nothing is returned for one that cannot be read in full.
+    Optional<String> readHook(ContainerShell shell, String path, Duration deadline);
 
     WalResult readWal(ContainerShell shell, Address host, String dataDirectory, Duration deadline);
 

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 final class RecordingVolumeScripts implements VolumeScripts {
     final List<String> ran = new CopyOnWriteArrayList<>();
     boolean isBroken;
+    volatile String walDirectory = "";
+    volatile Optional<String> hook = Optional.empty();
 
     record NamedShell(String container) implements ContainerShell {
         @Override
@@ -33,6 +35,17 @@ final class RecordingVolumeScripts implements VolumeScripts {
     private <T> T note(String script, ContainerShell shell, T result) {
         ran.add(script + " in " + ((NamedShell) shell).container());
         return result;
+    }
+
+    @Override
+    public VolumeScripts withWalDirectory(String directory) {
+        walDirectory = directory;
+        return this;
+    }
+
+    @Override
+    public Optional<String> readHook(ContainerShell shell, String path, Duration deadline) {
+        return note("readHook", shell, hook);
     }
 
     @Override

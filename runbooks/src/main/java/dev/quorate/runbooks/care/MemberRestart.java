@@ -80,6 +80,7 @@ public record MemberRestart(PlanContext now, Member member, Launcher place) {
             steps.add(steps.removeLast()
                     .finishingUpgrade(versionChange().orElseThrow().to()));
         }
+        steps.addAll(place.awaitClients());
         steps.add(VerifySteps.waitUntil(
                 now.ask(),
                 "Wait until " + at + " has caught up",

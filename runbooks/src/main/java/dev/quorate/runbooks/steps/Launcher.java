@@ -43,6 +43,11 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     Planned planJoin(
             PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan);
 
+    /// Waits until clients are sent to a member that has started, where that takes more than its start.
+    default List<Step> awaitClients() {
+        return List.of();
+    }
+
     /// Returns a sentence about the state of an etcd that does not serve.
     String describeFailure();
 

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,8 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
                 peerUrl,
                 changes.variables(),
                 changes.flags(),
-                changes.rewritesState());
+                changes.rewritesState(),
+                changes.command());
         var title = "Start etcd as a new member in a temporary container of " + name();
         return launcher.newStep(title, noData(), start, hasClusterData(Optional.empty()), 120);
     }
@@ -76,19 +78,22 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
 
     @Override
     public List<Step> cleanUp(ClusterId cluster, boolean wasLearner) {
-        return List.of();
+        return launcher.awaitClients();
     }
 
     @Override
     public List<String> remarks() {
-        return quota
-                .map(bytes -> "While " + name() + " catches up, its database could grow past the quota of "
-                        + Amounts.bytes(bytes) + " and raise the NOSPACE alarm, which blocks all writes. "
-                        + (liftsQuota()
-                                ? "So it joins with its quota turned off, and I halt if it has grown too large."
-                                : "I cannot turn the quota off, because it is set in the text of a shell."))
-                .stream()
-                .toList();
+        var remarks = new ArrayList<String>();
+        if (settings.replacesScripts()) {
+            remarks.add("The new member joins without Bitnami's scripts, which get its volume only afterwards. If they"
+                    + " ever delete the data directory of " + name() + ", the old data in it goes too.");
+        }
+        quota.ifPresent(bytes -> remarks.add("While " + name() + " catches up, its database could grow past the quota of "
+                + Amounts.bytes(bytes) + " and raise the NOSPACE alarm, which blocks all writes. "
+                + (liftsQuota()
+                        ? "So it joins with its quota turned off, and I halt if it has grown too large."
+                        : "I cannot turn the quota off, because it is set in the text of a shell.")));
+        return remarks;
     }
 
     private boolean liftsQuota() {

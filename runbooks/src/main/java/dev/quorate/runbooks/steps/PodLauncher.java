@@ -48,7 +48,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
 
     @Override
     public HostFocus focus() {
-        return new HostFocus(address(), target().helper(), pod.dataDirectory());
+        return new HostFocus(address(), target().helper(), pod.dataDirectory(), pod.facts().template().walDirectory());
     }
 
     @Override
@@ -131,6 +131,21 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                 : List.of(VerifySteps.waitUntil(address().value(), "Verify that " + before.words(), before, 30), start);
     }
 
+    /// A chart may probe a new pod only after a minute, and Bitnami's scripts start and stop etcd before that. While no
+    /// pod is ready, as under the NOSPACE alarm, this one would not become so either.
+    @Override
+    public List<Step> awaitClients() {
+        var hasProbe = pod.facts().template().findProbe(PodTemplate.KubeletProbe.Kind.READINESS).isPresent();
+        if (!hasProbe || ObservedPod.all(pod.host().seen()).noneMatch(one -> one.facts().isReady())) {
+            return List.of();
+        }
+        return List.of(VerifySteps.waitUntil(
+                address().value(),
+                "Wait until the pod " + pod.name() + " is ready",
+                new PodCheck.Ready(target()),
+                POD_SECONDS));
+    }
+
     Step recreate(Url peerUrl, Check before) {
         return newStep(
                 "Delete the pod " + pod.name() + ", so that etcd starts from the template",
@@ -145,13 +160,13 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
             PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan) {
         var peerUrl = bootstrap.own().getFirst();
         var settings = new JoinSettings(pod, bootstrap.initialCluster());
-        var misfit = settings.findMisfit()
-                .or(() -> pod.facts().template().isBitnami()
-                        ? Optional.of("Bitnami's scripts add members and delete data by themselves")
-                        : Optional.empty())
-                .or(() -> now.version().hasLearners()
-                        ? Optional.empty()
-                        : Optional.of("etcd " + now.version() + " has no learners"));
+        var misfit = settings.findMisfit();
+        if (!now.version().hasLearners()) {
+            misfit = Optional.of("etcd " + now.version() + " has no learners");
+        } else if (pod.facts().template().isBitnami() && pod.host().isUp()) {
+            // A running member is removed before its pod is held.
+            misfit = Optional.of("Bitnami's scripts could delete its data as soon as its member is removed");
+        }
         if (misfit.isPresent()) {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_INSTALLATION,

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public enum HostScript {
     LOOK("read/look", "read/containers", "read/dependents"),
     LOOK_AT_VOLUME("read/look-at-volume"),
+    READ_HOOK("read/read-hook"),
     EXAMINE("read/examine"),
     READ_CERTIFICATES("read/read-certificates", "read/links"),
     TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),

@@ -107,7 +107,8 @@ public record ScriptCommand(
     /// Returns the command for a container. It reads the script from stdin, because a command is part of a URL, and
     /// proxies refuse long ones.
     public List<String> toContainerCommand() {
-        var loader = "QUORATE_IN_POD=yes; eval \"$(dd bs=" + scriptText().getBytes(StandardCharsets.UTF_8).length
+        var wal = walDirectory.isEmpty() ? "" : " QUORATE_WAL=" + shellQuote(walDirectory);
+        var loader = "QUORATE_IN_POD=yes" + wal + "; eval \"$(dd bs=" + scriptText().getBytes(StandardCharsets.UTF_8).length
                 + " count=1 iflag=fullblock status=none)\"";
         return Stream.concat(Stream.of("sh", "-c", loader, script.title()), arguments.stream())
                 .toList();

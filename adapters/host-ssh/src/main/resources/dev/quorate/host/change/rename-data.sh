@@ -20,7 +20,8 @@ echo begun
 # All reasons against it come first: from here on nothing may be left half done for a reason that could be seen before.
 [ ! -d "$directory" ] || [ -x "$directory" ] || no "the user $(id -u) cannot look into $directory"
 renames=
-for name in ${QUORATE_WAL:+log} member proxy; do
+# In a pod, Bitnami's scripts keep notes on the old member, and would apply them to the new one.
+for name in ${QUORATE_WAL:+log} member proxy ${QUORATE_IN_POD:+member_id ../member_removal.log}; do
   ends $name
   there "$from" || continue
   there "$to" && no "both $from and $to exist; inspect them, then move one of them elsewhere"

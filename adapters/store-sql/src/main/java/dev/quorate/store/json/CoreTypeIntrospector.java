@@ -20,6 +20,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -54,6 +55,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     Cure.Turn.NEXT,
                     part -> part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class),
             new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
+            new FieldDefault("command", List.of(), part -> isComponent(part, PodAction.StartInPod.class, 7)),
             new FieldDefault(
                     "account", "", part -> TYPES_WITH_ACCOUNT.stream().anyMatch(type -> isComponent(part, type, 1))),
             new FieldDefault(
@@ -131,6 +133,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
     public JsonInclude.Value findPropertyInclusion(Annotated part) {
         return isPlaceList(part)
                         || part.getName().equals("walDirectory")
+                        || isPodCommand(part)
                         || part.getName().equals("planProof")
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
@@ -140,6 +143,12 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         return part.getDeclaringClass() == record
                 && part instanceof AnnotatedParameter parameter
                 && parameter.getIndex() == index;
+    }
+
+    private static boolean isPodCommand(Annotated part) {
+        return part instanceof AnnotatedMember member
+                && member.getDeclaringClass() == PodAction.StartInPod.class
+                && part.getName().equals("command");
     }
 
     private static boolean isPlaceList(Annotated part) {

@@ -19,25 +19,44 @@ public record JoinSettings(ObservedPod pod, String members) {
     private static final String MEMBERS = "ETCD_INITIAL_CLUSTER";
 
     /// `variables` and `flags` come after the container's own. `rewritesState` is for the state in the text of a shell.
-    public record Changes(SortedMap<String, String> variables, List<String> flags, boolean rewritesState) {
+    /// `command`, unless it is empty, takes the place of the container's.
+    public record Changes(
+            SortedMap<String, String> variables, List<String> flags, boolean rewritesState, List<String> command) {
         public Changes {
             variables = new TreeMap<>(variables);
             flags = List.copyOf(flags);
+            command = List.copyOf(command);
         }
     }
 
     /// Says in a clause why etcd cannot be started like that in this pod.
     public Optional<String> findMisfit() {
+        return listMisfits().stream().findFirst();
+    }
+
+    List<String> listMisfits() {
         var template = pod.template();
-        return pod.findVolumeMisfit().or(() -> {
-            if (Stream.of("ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
-                    .anyMatch(variable -> template.setting(variable).isPresent())) {
-                return Optional.of("etcd uses discovery");
-            }
-            return !template.isBitnami() && isOpaque()
-                    ? Optional.of("a script of its own starts etcd, and may change the members too")
-                    : Optional.empty();
-        });
+        var misfits = new ArrayList<>(pod.listVolumeMisfits());
+        if (Stream.of("ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
+                .anyMatch(variable -> template.setting(variable).isPresent())) {
+            misfits.add("etcd uses discovery");
+        }
+        if (replacesScripts() ? hasLongFlags() : isOpaque()) {
+            misfits.add("a script of its own starts etcd, and may change the members too");
+        }
+        return misfits;
+    }
+
+    /// Whether plain etcd starts in place of Bitnami's scripts, which would add a member of their own. They pass on
+    /// the container's variables, so it has the same settings.
+    public boolean replacesScripts() {
+        var command = pod.template().command();
+        return pod.template().isBitnami() && (command.isEmpty() || !ExecStartArguments.isEtcd(command.getFirst()));
+    }
+
+    /// Plain etcd would not get what the scripts are told on their command line.
+    private boolean hasLongFlags() {
+        return pod.template().words().stream().anyMatch(word -> word.startsWith("--"));
     }
 
     /// In the text of a shell, only the state can be changed, and only if it is spelled out.
@@ -69,13 +88,18 @@ public record JoinSettings(ObservedPod pod, String members) {
         var variables = new TreeMap<String, String>();
         var flags = new ArrayList<String>();
         settings.forEach((variable, value) -> {
-            if (pod.template().isBitnami() || pod.template().flag(variable).isEmpty()) {
+            if (pod.template().flag(variable).isEmpty()) {
                 variables.put(variable, value);
             } else if (!isShellText()) {
                 flags.add("--" + SettingNames.toFlag(variable) + "=" + value);
             }
         });
-        return new Changes(variables, flags, isShellText() && !variables.containsKey(STATE));
+        if (!replacesScripts()) {
+            return new Changes(variables, flags, isShellText() && !variables.containsKey(STATE), List.of());
+        }
+        // etcd logs each variable of its prefix that it does not know, with the value.
+        variables.put("ETCD_ROOT_PASSWORD", "");
+        return new Changes(variables, flags, false, List.of("etcd"));
     }
 
     private boolean isShellText() {

@@ -1,11 +1,13 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -15,6 +17,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
 public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// kubelet repeats an event at least every five minutes while its cause lasts.
     private static final Duration RECENT = Duration.ofMinutes(10);
+
+    private static final int USUAL_PEER_PORT = 2380;
 
     public static Optional<ObservedPod> of(ObservedHost host) {
         return host.view().pod().map(facts -> new ObservedPod(host, facts));
@@ -72,7 +77,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// As etcd's container sees it; empty if it is not known.
     public String dataDirectory() {
-        return template().setting("ETCD_DATA_DIR").orElse("").replaceFirst("/+$", "");
+        return template().dataDirectory();
     }
 
     /// Whether the bot has the Role for repairs.
@@ -80,24 +85,62 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return facts.repair().helperImage().isPresent();
     }
 
-    /// Says in a clause why an ephemeral container cannot work on the pod's data.
-    Optional<String> findVolumeMisfit() {
+    /// Says in clauses why an ephemeral container cannot work on the pod's data.
+    List<String> listVolumeMisfits() {
         var volume = template().dataVolume().orElse(null);
-        if (volume == null || !dataDirectory().startsWith("/")) {
-            return Optional.of("I cannot tell on which volume its data is");
+        if (lacksConfigMap()) {
+            return List.of("I may not read the ConfigMap " + Amounts.list(facts.unreadConfigMaps())
+                    + " with etcd's settings");
         }
+        if (volume == null || !dataDirectory().startsWith("/")) {
+            return List.of("I cannot tell on which volume its data is");
+        }
+        var misfits = new ArrayList<String>();
         if (volume.isEmptyDir()) {
-            return Optional.of("its data is on an emptyDir, so each new pod is empty again");
+            misfits.add("its data is on an emptyDir, so each new pod is empty again");
         }
         if (volume.hasSubPath()) {
-            return Optional.of(
-                    "its data, or a file that etcd needs, is mounted with a subPath, which an ephemeral container"
-                            + " cannot do");
+            misfits.add("its data, or a file that etcd needs, is mounted with a subPath, which an ephemeral container"
+                    + " cannot do");
         }
-        return Stream.of("ETCD_WAL_DIR", "ETCD_CONFIG_FILE")
-                        .anyMatch(variable -> template().setting(variable).isPresent())
-                ? Optional.of("etcd uses a wal-dir or a configuration file")
-                : Optional.empty();
+        if (hasConfigurationFile()) {
+            misfits.add("etcd uses a configuration file");
+        }
+        if (isSet("ETCD_WAL_DIR") && !canMoveWal(volume)) {
+            misfits.add("its wal-dir is not a folder of its own on the volume of its data");
+        }
+        return misfits;
+    }
+
+    /// Whether the data directory is unknown, and a ConfigMap that was not read may name it.
+    boolean lacksConfigMap() {
+        return dataDirectory().isEmpty() && !facts.unreadConfigMaps().isEmpty();
+    }
+
+    /// Bitnami's scripts pass on a file that is mounted in its place, and write one for variables with that prefix.
+    private boolean hasConfigurationFile() {
+        var isForScripts = template().mountPaths().stream().anyMatch(path -> path.startsWith("/opt/bitnami/etcd/conf"))
+                || template().environment().keySet().stream().anyMatch(name -> name.startsWith("ETCD_CFG_"));
+        return isSet("ETCD_CONFIG_FILE") || (template().isBitnami() && isForScripts);
+    }
+
+    /// Also if the value is not known.
+    private boolean isSet(String variable) {
+        return template().flag(variable).filter(value -> !value.isEmpty()).isPresent()
+                || !template().environment().getOrDefault(variable, "").isEmpty();
+    }
+
+    /// The helper mounts only the volume of the data, and renames the log beside itself.
+    private boolean canMoveWal(PodTemplate.Volume volume) {
+        var wal = template().walDirectory();
+        if (wal.isEmpty()) {
+            return template().setting("ETCD_WAL_DIR").isPresent();
+        }
+        return wal.matches("(/\\w[\\w.-]*){2,}")
+                && template().findMountPath(wal).equals(Optional.of(volume.mountPath()))
+                && !(volume.mountPath() + "/").startsWith(wal + "/")
+                && !(dataDirectory() + "/").startsWith(wal + "/")
+                && !(wal + "/").startsWith(dataDirectory() + "/member/");
     }
 
     /// Whether its volume is out of reach: its node is lost, or no node that can use the volume takes the pod.
@@ -216,6 +259,15 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .findFirst();
     }
 
+    /// That of its member, or else like that of the others.
+    Url peerUrl() {
+        var like = host.member()
+                .or(() -> findHealthyPeer().flatMap(peer -> peer.host().member()))
+                .map(member -> member.peerUrls().getFirst());
+        return new Url(
+                like.map(Url::scheme).orElse("http"), host.address().value(), like.map(Url::port).orElse(USUAL_PEER_PORT));
+    }
+
     /// Returns another pod in which etcdctl can be run.
     Optional<ObservedPod> findHealthyPeer() {
         return all(seen())
@@ -224,9 +276,9 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .findFirst();
     }
 
-    /// Whether Bitnami's hook removes the member whenever its container is stopped.
+    /// Whether its hook is known to remove the member whenever its container is stopped.
     boolean leavesAtStop() {
-        return template().isBitnami() && template().preStop().stream().anyMatch(word -> word.contains("prestop"));
+        return new PreStopHook(this).effect() == PreStopHook.Effect.REMOVES_MEMBER;
     }
 
     Finding toFinding(Code code, String summary) {

@@ -8,50 +8,116 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.RefusalCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What would fight a plan that holds this pod and then deletes it. Rights and admission policies are not here,
 /// because the preflight check asks Kubernetes about them.
 public record PodObstacles(ObservedPod pod) {
-    /// A hook that only waits, or that asks etcdctl for anything but a change of the members.
-    private static final Pattern HARMLESS_HOOK =
-            Pattern.compile("|(?:(?:\\S*/)?(?:ba)?sh -c )?(?:\\S*/)?sleep [\\d.]+s?|(?:\\S*/)?etcdctl (?!.*member).*");
-
     /// `why` is whole sentences.
     public record Obstacle(RefusalCode code, String why, Remedy remedy) {}
 
-    /// For a plan after which etcd starts from the data that it has.
+    /// For a plan after which etcd starts from the data that it has. It names all obstacles in the installation.
     public Optional<Obstacle> findForRestart() {
-        var repairs = new PodRepairs(pod);
-        return findInScripts()
-                .or(() ->
-                        PodRiskDetector.findLossAtRestart(pod).map(loss -> toObstacle(RefusalCode.DATA_AT_RISK, loss)))
+        var state = PodRiskDetector.detectFleetingData(pod)
+                .map(loss -> toObstacle(RefusalCode.DATA_AT_RISK, loss))
                 .or(() -> DownPodDetector.findCause(pod)
                         .filter(cause -> !pod.host().isUp() && cause.layer() == Layer.DATA)
                         .map(cause -> toObstacle(RefusalCode.DATA_UNUSABLE, cause)))
-                .or(this::findMissingPod)
-                .or(this::findRollout)
-                .or(this::findEarlierUnready)
-                .or(() -> pod.findVolumeMisfit()
-                        .or(() -> pod.isHeld() && new StatefulSetPod(pod.facts()).running()
-                                ? Optional.of("nothing else stops the etcd in its temporary container")
-                                : Optional.empty())
-                        .map(why -> new Obstacle(
-                                RefusalCode.UNSUPPORTED_INSTALLATION,
-                                "I do not change " + pod.name() + " myself, because " + why + ".",
-                                repairs.restart())));
+                .or(this::findMissingPod);
+        var isJoining = pod.isHeld() && new StatefulSetPod(pod.facts()).running();
+        return state.or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
+                .or(() -> isJoining
+                        ? merge(
+                                List.of(toMisfit("nothing else stops the etcd in its temporary container")),
+                                new PodRepairs(pod)::restart)
+                        : Optional.empty());
     }
 
-    /// For a plan that makes the pod a new member.
+    /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
-        return findInScripts()
-                .or(() -> pod.isStranded() ? findLoneFounder() : findUnfitForJoin())
-                .or(this::findRollout)
-                .or(this::findOrderedPolicy)
-                .or(this::findHidingService);
+        var state = pod.isStranded() ? findLoneFounder() : findUnfitForJoin();
+        return state.or(() -> merge(listForJoin(), new PodRepairs(pod)::replace));
+    }
+
+    /// Returns what in the installation keeps the bot from restarting this pod, each with its own cure.
+    public List<Obstacle> listForRestart() {
+        return list(pod.listVolumeMisfits(), List.of(findRollout(), findEarlierUnready()));
+    }
+
+    /// Returns what in the installation keeps the bot from making this pod a new member, each with its own cure.
+    public List<Obstacle> listForJoin() {
+        return list(
+                new JoinSettings(pod, listMembers()).listMisfits(),
+                List.of(findRollout(), findOrderedPolicy(), findHidingService()));
+    }
+
+    /// A hold runs the preStop hook, and each new pod runs the scripts.
+    private List<Obstacle> list(List<String> misfits, List<Optional<Obstacle>> others) {
+        var all = new ArrayList<Obstacle>();
+        var hook = new PreStopHook(pod);
+        for (var risk : PodRiskDetector.listScriptRisks(pod)) {
+            var cures = PodRiskDetector.isUnknownHook(risk) ? List.of(hook.turnOff()) : risk.cures();
+            all.add(new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk.summary(), Remedy.of(cures)));
+        }
+        misfits.forEach(why -> all.add(toMisfit(why)));
+        others.forEach(other -> other.ifPresent(all::add));
+        return all;
+    }
+
+    /// The members as they will be after a replacement.
+    private String listMembers() {
+        return pod.host().quorum().stream()
+                .flatMap(health -> health.members().stream())
+                .filter(member -> !member.isAt(pod.host().address()))
+                .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url))
+                .collect(Collectors.joining(",", "", "," + pod.memberName() + "=" + pod.peerUrl()));
+    }
+
+    private Obstacle toMisfit(String why) {
+        var sentence = "I do not change a pod of this StatefulSet myself, because " + why + ".";
+        if (pod.lacksConfigMap()) {
+            return beforeAskingAgain(
+                    sentence,
+                    pod.kubectl(
+                            "Add `get` on that ConfigMap to my Role, as `quorate init` now does:",
+                            "edit role quorate-" + pod.set().name().name()));
+        }
+        return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, sentence, Remedy.of(List.of()));
+    }
+
+    /// The chart cannot be changed safely while a member is down. So if an obstacle lies in the chart, the repair by
+    /// hand comes first, which needs none of the other cures.
+    private Optional<Obstacle> merge(List<Obstacle> all, Supplier<Remedy> byHand) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        var why = all.stream().map(Obstacle::why).collect(Collectors.joining(" "));
+        var inChart = all.stream()
+                .filter(one -> one.code() == RefusalCode.UNSUPPORTED_INSTALLATION)
+                .toList();
+        var first = all.getFirst();
+        if (inChart.isEmpty()) {
+            var remedy = first.remedy().withCures(listCures(all));
+            return Optional.of(new Obstacle(first.code(), why, remedy));
+        }
+        var cures = listCures(inChart);
+        var remedy = pod.host().isUp() && !cures.isEmpty() ? Remedy.of(List.of()) : byHand.get();
+        return Optional.of(new Obstacle(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
+                why,
+                remedy.withCures(Stream.concat(remedy.cures().stream(), cures.stream()).toList())));
+    }
+
+    private static List<Cure> listCures(List<Obstacle> obstacles) {
+        return obstacles.stream()
+                .flatMap(one -> one.remedy().cures().stream())
+                .distinct()
+                .toList();
     }
 
     private Optional<Obstacle> findUnfitForJoin() {
@@ -64,34 +130,6 @@ public record PodObstacles(ObservedPod pod) {
                 .or(() -> PodRiskDetector.detectDeletedClaim(pod)
                         .map(loss -> new Obstacle(RefusalCode.DATA_AT_RISK, loss.summary(), repairs.replace())))
                 .or(this::findMissingPod);
-    }
-
-    /// A hold runs the preStop hook, and each new pod runs the scripts.
-    private Optional<Obstacle> findInScripts() {
-        var hook = String.join(" ", pod.template().preStop());
-        return PodRiskDetector.detectScripts(pod)
-                .map(scripts -> new Obstacle(
-                        RefusalCode.UNSUPPORTED_INSTALLATION, scripts.summary(), Remedy.of(scripts.cures())))
-                .or(() -> HARMLESS_HOOK.matcher(hook).matches()
-                        ? Optional.empty()
-                        : Optional.of(new Obstacle(
-                                RefusalCode.UNSUPPORTED_INSTALLATION,
-                                "Stopping etcd runs the preStop hook of " + pod.name() + ", which "
-                                        + (hook.matches("(?s).*member\\s+remove.*") ? "removes" : "may remove")
-                                        + " its member.",
-                                Remedy.byHand("While the cluster is healthy, take that hook out of your chart."))))
-                .map(this::withCommandsIfDown);
-    }
-
-    /// The chart cannot be changed safely while a member is down, so the repair by hand has to come first.
-    private Obstacle withCommandsIfDown(Obstacle obstacle) {
-        if (pod.host().isUp()) {
-            return obstacle;
-        }
-        var repairs = new PodRepairs(pod);
-        var byHand = pod.isHalfReplaced() || PodRepairs.hasLostData(pod) ? repairs.replace() : repairs.restart();
-        var cures = Stream.concat(byHand.cures().stream(), obstacle.remedy().cures().stream());
-        return new Obstacle(obstacle.code(), obstacle.why(), byHand.withCures(cures.toList()));
     }
 
     private Optional<Obstacle> findMissingPod() {

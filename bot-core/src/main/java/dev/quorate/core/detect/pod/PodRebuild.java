@@ -115,9 +115,7 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
 
     /// `unknown` are the pods whose data must be given up by name.
     private Optional<Remedy> findObstacle(List<ObservedPod> unknown, BotCommand asked) {
-        var misfit = ObservedPod.all(seen)
-                .flatMap(pod -> findMisfit(pod).stream())
-                .findFirst()
+        var misfit = findMisfit()
                 .map(why -> protectData("I have no safe commands for this cluster, because " + why
                         + ". Delete no claim, and do not scale or restart the StatefulSet. Copy every volume that"
                         + " still has data. Then follow your chart's manual for disaster recovery."));
@@ -130,11 +128,18 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
                 + " as `diagnose` says. Only if that data is lost for good, ask " + without + "."));
     }
 
-    /// Says in a clause why the commands do not fit the pod.
+    /// Says in a clause why there are no commands for this StatefulSet.
+    public Optional<String> findMisfit() {
+        return ObservedPod.all(seen).flatMap(pod -> findMisfit(pod).stream()).findFirst();
+    }
+
     private static Optional<String> findMisfit(ObservedPod pod) {
         var template = pod.template();
         if (template.isBitnami() || ExecStartArguments.indexOfShellText(template.command()) >= 0) {
             return Optional.of("a script of its own starts etcd, and may change the members or the data too");
+        }
+        if (!template.walDirectory().isEmpty()) {
+            return Optional.of("etcd uses a wal-dir");
         }
         if (pod.facts().status().isEmpty()) {
             return Optional.of(pod.name() + " has no pod that could be held");
@@ -148,7 +153,7 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         if (PodRiskDetector.detectDeletedClaim(pod).isPresent()) {
             return Optional.of("the claim of " + pod.name() + " was deleted, and ends with its pod");
         }
-        var words = Stream.of(pod.dataDirectory(), findPeerUrl(pod).orElse(""));
+        var words = Stream.of(pod.dataDirectory(), findPeerUrl(pod).orElse(""), pod.facts().repair().shellImage());
         return new JoinSettings(pod, "")
                 .findMisfit()
                 .or(() -> Optional.of("I cannot read its peer URL, or its paths are unusual")

@@ -103,18 +103,18 @@ public record PodRepairs(ObservedPod pod) {
         if (!host.isUp() && (pod.isHalfReplaced() || hasLostData(pod))) {
             return Remedy.diagnose(host.address()).withCaution("A restart does not bring back its data.");
         }
-        var release = Remedy.of(List.of(pod.release()));
+        var release = heedUnknownHook(pod.release());
         return findLossAtRestart()
                 .or(() -> findObjectionToStop()
                         .map(objection -> objection.reason() == Guard.Reason.OUTAGE
-                                ? release.withCaution("The cluster serves no client until the new pod is up.")
+                                ? release.withCaution(("The cluster serves no client until the new pod is up. " + release.caution()).strip())
                                 : toRemedy(objection)))
                 .orElse(release);
     }
 
     public Remedy stop() {
         var host = pod.host();
-        var hold = Remedy.of(List.of(hold("This keeps etcd down, and keeps its data:")));
+        var hold = heedUnknownHook(hold("This keeps etcd down, and keeps its data:"));
         if (pod.isHeld()) {
             return Remedy.diagnose(host.address()).withCaution(pod.name() + " is already held.");
         }
@@ -137,9 +137,18 @@ public record PodRepairs(ObservedPod pod) {
         return ObservedPod.all(pod.seen())
                 .flatMap(other -> new PodRepairs(other).findLossAtRestart().stream())
                 .findFirst()
-                .orElseGet(() -> Remedy.of(List.of(pod.kubectl(
+                .orElseGet(() -> heedUnknownHook(pod.kubectl(
                         "Kubernetes restarts one pod at a time, and waits until each is ready:",
-                        "rollout restart statefulset " + pod.set().name().name()))));
+                        "rollout restart statefulset " + pod.set().name().name())));
+    }
+
+    /// A command that stops a running etcd also runs its hook, so the person reads that first.
+    private Remedy heedUnknownHook(Cure stop) {
+        var hook = new PreStopHook(pod);
+        var doubt = pod.host().isUp() ? hook.findDoubt() : Optional.<String>empty();
+        return doubt.map(words -> Remedy.of(List.of(hook.show(), stop.withPrefix("Go on only if it does not. ")))
+                        .withCaution(words))
+                .orElseGet(() -> Remedy.of(List.of(stop)));
     }
 
     public Remedy remove() {

@@ -29,12 +29,27 @@ public final class PodRiskDetector implements Detector {
             "Bitnami's scripts remove the member at each stop, or restore a snapshot when they see no quorum.",
             "Turn off `removeMemberOnContainerTermination` and `disasterRecovery.enabled` in the chart.");
 
+    private static final Code HOOK_REMOVES = new Code(
+            "pod-hook-removes-member",
+            Layer.HOST,
+            Severity.NOTE,
+            "A member leaves the cluster whenever its pod stops.",
+            "The preStop hook of etcd's container runs `etcdctl member remove`.",
+            "Take that hook out of the chart.");
+    private static final Code HOOK_UNKNOWN = new Code(
+            "pod-hook-unknown",
+            Layer.HOST,
+            Severity.NOTE,
+            "No symptom. etcd's container has a preStop hook that Quorate has not read, or does not understand.",
+            "Some hooks remove the member whenever its pod stops, and others do nothing.",
+            "Read the hook. With the Role for repairs, Quorate reads it itself.");
+
     /// So many kills are a pattern, also if etcd happens to be up between two of them.
     private static final int REPEATED_KILLS = 3;
 
     @Override
     public List<Code> codes() {
-        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA);
+        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA, HOOK_REMOVES, HOOK_UNKNOWN);
     }
 
     @Override
@@ -48,16 +63,17 @@ public final class PodRiskDetector implements Detector {
                                 detectFleetingData(pod))
                         .flatMap(Optional::stream)
                         .map(pod::leaveToOperator));
-        var ofScripts =
-                pods.stream().flatMap(pod -> detectScripts(pod).stream()).limit(1);
+        var ofScripts = pods.stream()
+                .map(PodRiskDetector::listScriptRisks)
+                .filter(risks -> !risks.isEmpty())
+                .limit(1)
+                .flatMap(List::stream);
         return Stream.concat(ofPods, ofScripts).toList();
     }
 
     /// Why the member would not come back with its data if its pod were deleted, as by a drain.
     public static Optional<Finding> findLossAtRestart(ObservedPod pod) {
-        return detectFleetingData(pod)
-                .or(() -> detectScripts(pod)
-                        .filter(_ -> pod.leavesAtStop() && pod.facts().isRunning()));
+        return detectFleetingData(pod).or(() -> pod.facts().isRunning() ? detectRemovingHook(pod) : Optional.empty());
     }
 
     private static Optional<Finding> detectRecentKill(ObservedPod pod) {
@@ -69,7 +85,7 @@ public final class PodRiskDetector implements Detector {
                 .map(finding -> isRepeated ? finding : finding.as(Severity.NOTE).withCures(List.of()));
     }
 
-    private static Optional<Finding> detectFleetingData(ObservedPod pod) {
+    static Optional<Finding> detectFleetingData(ObservedPod pod) {
         return detectDeletedClaim(pod)
                 .or(() -> Optional.of(pod.toFinding(
                                         NOT_DURABLE,
@@ -91,26 +107,45 @@ public final class PodRiskDetector implements Detector {
                         .curedBy(pod.kubectl("Keep the volume beyond its claim:", PodFacts.retainCommand(volume))));
     }
 
-    static Optional<Finding> detectScripts(ObservedPod pod) {
-        var restores = pod.template().isBitnami()
-                && pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1");
-        if (restores) {
-            var finding = SCRIPTS_DELETE_DATA
-                    .inCluster("Bitnami's scripts delete the data of any pod that starts without a quorum, and restore"
-                            + " their last snapshot.")
-                    .meaning("All writes since that snapshot would be lost. Restart no pod while there is no quorum.");
-            return Optional.of(
-                    pod.host().quorum().isEmpty()
-                            ? finding.as(Severity.CRITICAL)
-                            : finding.curedBy(new Cure.ByHand(
-                                    "While the cluster is healthy, set disasterRecovery.enabled=false.")));
+    /// Returns what the chart's scripts do, or may do, when a pod stops or starts.
+    static List<Finding> listScriptRisks(ObservedPod pod) {
+        var hook = new PreStopHook(pod);
+        var unknown = hook.findDoubt().map(doubt -> HOOK_UNKNOWN.inCluster(doubt).curedBy(hook.show()));
+        return Stream.of(detectDisasterRecovery(pod), detectRemovingHook(pod), unknown)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    static boolean isUnknownHook(Finding finding) {
+        return finding.code().equals(HOOK_UNKNOWN);
+    }
+
+    private static Optional<Finding> detectDisasterRecovery(ObservedPod pod) {
+        if (!pod.template().isBitnami()
+                || !pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1")) {
+            return Optional.empty();
         }
-        return Optional.of(SCRIPTS_DELETE_DATA
-                        .inCluster("Bitnami's preStop hook removes a member whenever its pod stops, and the next start"
-                                + " deletes its data.")
-                        .meaning("If two pods stop together, or one cannot add itself again, the cluster shrinks.")
-                        .curedBy(new Cure.ByHand(
-                                "While the cluster is healthy, set removeMemberOnContainerTermination=false.")))
-                .filter(_ -> pod.leavesAtStop());
+        var finding = SCRIPTS_DELETE_DATA
+                .inCluster("Bitnami's scripts delete the data of any pod that starts without a quorum, and restore"
+                        + " their last snapshot.")
+                .meaning("All writes since that snapshot would be lost. Restart no pod while there is no quorum.");
+        return Optional.of(
+                pod.host().quorum().isEmpty()
+                        ? finding.as(Severity.CRITICAL)
+                        : finding.curedBy(
+                                new Cure.ByHand("While the cluster is healthy, set disasterRecovery.enabled=false.")));
+    }
+
+    private static Optional<Finding> detectRemovingHook(ObservedPod pod) {
+        if (!pod.leavesAtStop()) {
+            return Optional.empty();
+        }
+        var finding = pod.template().isBitnami()
+                ? SCRIPTS_DELETE_DATA.inCluster("Bitnami's preStop hook removes a member whenever its pod stops, and"
+                        + " the next start deletes its data.")
+                : HOOK_REMOVES.inCluster("etcd's preStop hook removes a member whenever its pod stops.");
+        return Optional.of(
+                finding.meaning("If two pods stop together, or one cannot add itself again, the cluster shrinks.")
+                        .curedBy(new PreStopHook(pod).turnOff()));
     }
 }

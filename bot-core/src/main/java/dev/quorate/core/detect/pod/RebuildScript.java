@@ -10,8 +10,6 @@ import java.util.Locale;
 /// What the commands of a recovery and of a restore share. Both make one pod a cluster of one, and leave the others
 /// held. The first argument of each function is a pod.
 final class RebuildScript {
-    private static final String SHELL_IMAGE = "busybox:1.37";
-
     /// etcd sets aside two files of 64 MB for its log.
     private static final int SPARE_KIB = 200 * 1024;
 
@@ -31,8 +29,8 @@ final class RebuildScript {
                 .add(
                         "q_pod() { q_kubectl get pod \"$1\" -o json | jq -e --arg image \"$image\" \"$2\"; }",
                         "q_beside() { q_pod \"$1\" '.spec.ephemeralContainers += [.spec.containers[] | " + isEtcd
-                                + " | {command, args, env, envFrom, workingDir, securityContext, image: $image,"
-                                + " volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$2]\" |"
+                                + " | {command, args, env, envFrom, workingDir, securityContext, imagePullPolicy,"
+                                + " image: $image, volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$2]\" |"
                                 + " q_kubectl replace --raw \"/api/v1/namespaces/"
                                 + first.set().name().namespace() + "/pods/$1/ephemeralcontainers\" -f - >/dev/null; }",
                         "q_sh() { q_kubectl exec \"$1\" -c " + name("shell-") + " \"${@:3}\" -- sh -ec \"mkdir -p "
@@ -57,7 +55,7 @@ final class RebuildScript {
     /// Gives each pod a container for `q_sh`. Its process ends at SIGTERM, and so does not delay a deletion.
     RebuildScript addShells(List<ObservedPod> some) {
         some.forEach(pod -> add("q_beside " + pod.name() + " '.name = \"" + name("shell-") + "\" | .image = \""
-                + SHELL_IMAGE + "\" | .args = null | .command = [\"sh\", \"-c\", \"trap exit TERM; sleep 86400 &"
+                + pod.facts().repair().shellImage() + "\" | .imagePullPolicy = null | .args = null | .command = [\"sh\", \"-c\", \"trap exit TERM; sleep 86400 &"
                 + " wait\"]'"));
         add("echo Waiting for the containers " + name("shell-"));
         some.forEach(pod -> add("q_retry q_sh " + pod.name() + " 'test -w .'"));

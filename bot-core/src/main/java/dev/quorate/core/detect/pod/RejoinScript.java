@@ -2,7 +2,6 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Cure;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
 /// - `via`: a healthy pod, for etcdctl
 /// - `removed`: the members to remove first
 record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health, List<Member> removed) {
-    private static final String SHELL_IMAGE = "busybox:1.37";
-    private static final int USUAL_PEER_PORT = 2380;
-
     /// What may stand in JSON, in jq's program and in the shell's quotes as it is.
     private static final Pattern PLAIN = Pattern.compile("[\\w./:@+=,-]+");
 
@@ -37,6 +33,7 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                 .findMisfit()
                 .or(() -> Stream.of(
                                         image(),
+                                        pod.facts().repair().shellImage(),
                                         pod.dataDirectory(),
                                         pod.template()
                                                 .dataVolume()
@@ -61,8 +58,8 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                 "q_pod() { q_kubectl get pod " + pod.name() + " -o json | jq -e 'select(.metadata.uid == \""
                         + KubectlScript.uid(pod) + "\") | '\"$1\"; }",
                 "q_beside() { q_pod '.spec.ephemeralContainers += [.spec.containers[] | select(.name == \"" + container
-                        + "\") | {command, args, env, envFrom, workingDir, securityContext, volumeMounts:"
-                        + " .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl replace --raw"
+                        + "\") | {command, args, env, envFrom, workingDir, securityContext, imagePullPolicy,"
+                        + " volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl replace --raw"
                         + " /api/v1/namespaces/" + pod.set().name().namespace() + "/pods/" + pod.name()
                         + "/ephemeralcontainers -f - >/dev/null; }",
                 "q_new_id() { q_etcdctl member list | grep -F \", started, " + pod.memberName()
@@ -89,11 +86,11 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
         }
         // The hook may have removed the member already. If not, the add below fails.
         removed.forEach(member -> script.add(
-                pod.leavesAtStop()
+                new PreStopHook(pod).effect() != PreStopHook.Effect.HARMLESS
                         ? "q_etcdctl member remove " + member.id() + " || true"
                         : "q_etcdctl member remove " + member.id()));
         script.add(
-                "q_retry q_etcdctl member add " + pod.memberName() + " --learner --peer-urls=" + peerUrl(),
+                "q_retry q_etcdctl member add " + pod.memberName() + " --learner --peer-urls=" + pod.peerUrl(),
                 "q_beside '" + describeJoin(stamp) + "'",
                 "echo Waiting for etcd in the container join-" + stamp,
                 "q_retry q_new_id",
@@ -114,18 +111,21 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
         var paths = pod.template().isBitnami() && !data.equals(mount)
                 ? data + " " + mount + "/member_removal.log"
                 : data + "/member";
-        return ".name = \"aside-" + stamp + "\" | .image = \"" + (pod.template().isBitnami() ? image() : SHELL_IMAGE)
-                + "\" | .args = null | .command = [\"sh\", \"-ec\", \"for f in " + paths
+        var wal = pod.template().walDirectory();
+        var image = pod.template().isBitnami()
+                ? "\"" + image() + "\""
+                : "\"" + pod.facts().repair().shellImage() + "\" | .imagePullPolicy = null";
+        return ".name = \"aside-" + stamp + "\" | .image = " + image
+                + " | .args = null | .command = [\"sh\", \"-ec\", \"for f in " + (paths + " " + wal).strip()
                 + "; do [ ! -e $f ] || mv $f $f.quorate-" + stamp + "; done\"]";
     }
 
     private String describeJoin(String stamp) {
-        var template = pod.template();
         var edits = new ArrayList<>(List.of(".name = \"join-" + stamp + "\"", ".image = \"" + image() + "\""));
-        if (template.isBitnami()) {
-            edits.add(".command = [\"etcd\"] | .args = null");
-        }
         var changes = settings().changes(Map.of());
+        if (!changes.command().isEmpty()) {
+            edits.add(".command = [\"" + String.join("\", \"", changes.command()) + "\"] | .args = null");
+        }
         changes.variables()
                 .forEach((variable, value) ->
                         edits.add(".env += [{name: \"" + variable + "\", value: \"" + value + "\"}]"));
@@ -141,20 +141,8 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
         var others = health.members().stream()
                 .filter(member -> !removed.contains(member))
                 .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url));
-        return Stream.concat(others, Stream.of(pod.memberName() + "=" + peerUrl()))
+        return Stream.concat(others, Stream.of(pod.memberName() + "=" + pod.peerUrl()))
                 .collect(Collectors.joining(","));
-    }
-
-    /// That of its old member, or else like that of the others.
-    private Url peerUrl() {
-        var like = pod.host()
-                .member()
-                .or(() -> via.host().member())
-                .map(member -> member.peerUrls().getFirst());
-        return new Url(
-                like.map(Url::scheme).orElse("http"),
-                pod.host().address().value(),
-                like.map(Url::port).orElse(USUAL_PEER_PORT));
     }
 
     /// A held pod no longer has its own.

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRiskDetector;
+import dev.quorate.core.detect.pod.PreStopHook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,9 @@ public final class NodeRebootCheck {
         if (pod.isRolloutPending()) {
             return Optional.of("A rolling update is under way, and may delete another pod at any moment.");
         }
-        return Optional.of("I cannot tell on which volume the data of " + pod.name() + " is.")
-                .filter(_ -> pod.facts().template().dataVolume().isEmpty());
+        if (pod.facts().template().dataVolume().isEmpty()) {
+            return Optional.of("I cannot tell on which volume the data of " + pod.name() + " is.");
+        }
+        return new PreStopHook(pod).findDoubt();
     }
 }

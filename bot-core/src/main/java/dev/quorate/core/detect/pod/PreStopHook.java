@@ -1,0 +1,106 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.settings.ExecStartArguments;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the preStop hook of a pod does to its member. A script is judged by its text, and never by its name: Bitnami's
+/// `prestop.sh` removes the member, and the file of that name in Milvus's image is empty.
+public record PreStopHook(ObservedPod pod) {
+    /// A command that waits, prints, or asks etcdctl for anything but a change of the members.
+    private static final Pattern HARMLESS_COMMAND = Pattern.compile("|:|(?:\\S*/)?(?:true|sync|sleep [\\d.]+[sm]?)"
+            + "|exit \\d+|set [-+][-+ a-z]+|echo(?: .*)?|(?:\\S*/)?etcdctl (?!.*member).*");
+
+    private static final Pattern REMOVAL = Pattern.compile("member\\s+remove");
+
+    /// Bitnami's script ends at once if this variable is on.
+    private static final String SWITCH = "ETCD_DISABLE_PRESTOP";
+
+    enum Effect {
+        HARMLESS,
+        REMOVES_MEMBER,
+        UNKNOWN
+    }
+
+    Effect effect() {
+        var words = pod.template().preStop();
+        if (pod.template().findHookFile().isPresent()) {
+            return findScript().map(this::judgeScript).orElse(Effect.UNKNOWN);
+        }
+        var text = ExecStartArguments.indexOfShellText(words);
+        return judgeScript(text < 0 ? String.join(" ", words) : words.get(text));
+    }
+
+    /// Says in whole sentences why the hook may remove the member; empty if its effect is known.
+    public Optional<String> findDoubt() {
+        if (effect() != Effect.UNKNOWN) {
+            return Optional.empty();
+        }
+        var hook = "etcd's preStop hook"
+                + pod.template().findHookFile().map(file -> " " + file).orElse("");
+        return Optional.of(
+                isUnread()
+                        ? "I have not read " + hook + ", so I cannot tell whether it removes a member that stops."
+                        : "I cannot tell whether " + hook + " removes a member that stops.");
+    }
+
+    /// Whether it runs a file that the bot has not read, as without the Role for repairs.
+    public boolean isUnread() {
+        return pod.template().findHookFile().isPresent() && findScript().isEmpty();
+    }
+
+    /// Returns the command that shows what the hook runs.
+    Cure show() {
+        var words = "See whether the hook runs `etcdctl member remove`:";
+        var running = pod.facts().isRunning() ? pod : pod.findHealthyPeer().orElse(pod);
+        return pod.template()
+                .findHookFile()
+                .map(file -> pod.kubectl(
+                        words, "exec " + running.name() + " -c " + pod.template().container() + " -- cat " + file))
+                .orElseGet(() -> pod.kubectl(words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
+    }
+
+    Cure turnOff() {
+        return new Cure.ByHand(
+                pod.template().isBitnami()
+                        ? "While the cluster is healthy, set removeMemberOnContainerTermination=false."
+                        : "While the cluster is healthy, take that hook out of your chart.");
+    }
+
+    /// A container that does not run cannot be asked, but another pod of the same template has the same file.
+    private Optional<String> findScript() {
+        var revision = pod.facts().status().map(PodFacts.Status::revision);
+        var siblings = ObservedPod.all(pod.seen())
+                .filter(other -> other.facts().status().map(PodFacts.Status::revision).equals(revision));
+        return Stream.concat(Stream.of(pod), siblings)
+                .flatMap(one -> one.facts().repair().hookScript().stream())
+                .findFirst();
+    }
+
+    private Effect judgeScript(String script) {
+        var lines = script.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .collect(Collectors.joining("\n"))
+                .replace("\\\n", " ")
+                .replaceAll("([|&])\n", "$1 ");
+        var isSwitchedOff = lines.contains(SWITCH)
+                && pod.template().setting(SWITCH).orElse("").matches("(?i)yes|true|1");
+        if (isSwitchedOff
+                || lines.lines().takeWhile(line -> !line.matches("exit( \\d+)?")).allMatch(PreStopHook::isHarmless)) {
+            return Effect.HARMLESS;
+        }
+        return REMOVAL.matcher(lines).find() ? Effect.REMOVES_MEMBER : Effect.UNKNOWN;
+    }
+
+    private static boolean isHarmless(String line) {
+        return Stream.of("$(", "`", "<(", ">(").noneMatch(line::contains)
+                && Stream.of(line.replace("2>&1", "").split("[;|&]+"))
+                        .map(String::strip)
+                        .allMatch(HARMLESS_COMMAND.asMatchPredicate());
+    }
+}
