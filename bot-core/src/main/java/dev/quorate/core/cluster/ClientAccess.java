@@ -85,10 +85,19 @@ public record ClientAccess(ClusterState seen) {
         return view instanceof EndpointView.Silent silent && FAILED_CONNECTIONS.contains(silent.kind());
     }
 
-    /// Whether the cluster has a quorum, and a new client gets into no majority of its voters.
+    /// Whether the cluster has a quorum, and a new client gets into no majority of its voters, or finds no pod behind
+    /// a Service.
     public boolean isOutage() {
         return seen.health() instanceof ClusterHealth.Clear health
-                && 2 * unreachableVoters(health).size() > health.voters().size();
+                && (2 * unreachableVoters(health).size() > health.voters().size() || hasNoReadyPod());
+    }
+
+    /// Whether the members are pods, all of them were read, and none is ready. A Service then has no endpoint, unless
+    /// it publishes such pods too.
+    public boolean hasNoReadyPod() {
+        return !seen.hosts().isEmpty()
+                && seen.hosts().stream()
+                        .allMatch(host -> host.pod().filter(pod -> !pod.isReady()).isPresent());
     }
 
     /// Whether most ports show an expired certificate or none, which no client accepts, whatever the bot's own

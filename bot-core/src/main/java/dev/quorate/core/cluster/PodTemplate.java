@@ -157,11 +157,16 @@ public record PodTemplate(
         return image.equals(HELD_IMAGE);
     }
 
-    /// Whether Bitnami's scripts start etcd, whatever the image is called.
+    /// Whether the image has Bitnami's scripts, whatever it is called.
     public boolean isBitnami() {
         return environment.containsKey("BITNAMI_DEBUG")
                 || image.matches("(.*/)?bitnami\\w*/.*")
                 || command.stream().anyMatch(word -> word.contains("/opt/bitnami/"))
                 || setting("ETCD_DATA_DIR").orElse("").startsWith("/bitnami/");
+    }
+
+    /// Whether the container's command leaves the start to Bitnami's scripts, and does not name etcd itself.
+    public boolean isStartedByBitnami() {
+        return isBitnami() && (command.isEmpty() || !ExecStartArguments.isEtcd(command.getFirst()));
     }
 }

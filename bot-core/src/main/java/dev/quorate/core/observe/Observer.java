@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -240,6 +241,10 @@ public final class Observer {
         }
         if (details.contains(Detail.STORED_DATA) && focus.isPresent()) {
             seen = stored.addStoredDataOf(focus.get().address(), seen);
+        }
+        if (details.contains(Detail.POD_LOG) && focus.isPresent()) {
+            var logs = new HostDiagnosticsReader(cluster, clock).read(List.of(focus.get().address()), seen);
+            seen = seen.with(new Examination(logs, Map.of(), seen.exam().runs()));
         }
         return addDetails(cluster, details, seen, Optional.of(checks));
     }

@@ -38,5 +38,7 @@ public enum Detail {
     /// RENEWAL, and what each member's ports show. Without a quorum, a client port keeps each caller waiting.
     RENEWAL_PORTS,
     /// Without a quorum, where the log of each member ends, also while it runs.
-    ELECTION
+    ELECTION,
+    /// For a step: the log of the pod that it works on.
+    POD_LOG
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.StartScript;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import java.util.Optional;
@@ -137,6 +138,29 @@ public sealed interface PodCheck extends Check {
                     facts -> !hasHelper(pod, facts) && facts.liveUid().isPresent()
                             ? new ClusterCheck.Answers(pod.host(), pod.name(), peerUrl).on(seen)
                             : notYet(facts));
+        }
+    }
+
+    /// Bitnami's script has ended, and will not stop etcd again.
+    record ScriptEnded(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return "the start script in " + pod.name() + " has handed over to etcd";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.POD_LOG);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> new StartScript(facts, seen.exam().log(pod.host())).hasHandedOver()
+                            ? Verdict.holds(words())
+                            : Verdict.not("the log of " + pod.name() + " does not show that its start script has ended"));
         }
     }
 

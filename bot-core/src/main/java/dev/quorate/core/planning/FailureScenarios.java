@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.runner.TransferProgress;
 import java.util.List;
@@ -30,6 +31,27 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 view -> view.status().memberId().equals(member.id()) ? asRefused(view) : withLeader(leader, view),
                 host -> member.isAt(host.address()) ? asStopped(host, FailureScenarios::withoutMemberDir) : host,
                 seen.snapshots());
+    }
+
+    /// The bot may change every pod. A hook that it could then read is taken to do nothing.
+    ClusterState withRepairRole() {
+        return transform(view -> view, FailureScenarios::withRepairRole, seen.snapshots());
+    }
+
+    private static HostView.Reached withRepairRole(HostView.Reached host) {
+        var pod = host.pod().filter(one -> one.repair().helperImage().isEmpty()).orElse(null);
+        if (pod == null) {
+            return host;
+        }
+        var real = pod.repair();
+        var repair = new PodRepairFacts(
+                Optional.of(real.shellImage()),
+                real.usualImage(),
+                real.isHoldSeen(),
+                real.containers(),
+                real.shellImage(),
+                Optional.of(""));
+        return with(host, new HostView.Pod(pod.with(repair, pod.unread())), host.facts().data());
     }
 
     /// All members are down, and only this one has its data.
@@ -111,14 +133,20 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     }
 
     private static HostView.Reached asStopped(HostView.Reached host, UnaryOperator<HostView.DataDirectory> data) {
+        var owner = host.facts().owner();
+        var stopped = owner instanceof HostView.Unit(var unit) ? new HostView.Unit(asStopped(unit)) : owner;
+        return with(host, stopped, host.data().map(data));
+    }
+
+    private static HostView.Reached with(HostView.Reached host, HostView.Owner owner, Optional<HostView.DataDirectory> data) {
         var real = host.facts();
         var facts = new HostView.Facts(
                 real.machineId(),
                 real.bootId(),
                 real.hostName(),
                 real.skew(),
-                real.owner() instanceof HostView.Unit(var unit) ? new HostView.Unit(asStopped(unit)) : real.owner(),
-                real.data().map(data),
+                owner,
+                data,
                 real.freeBytes(),
                 real.memberBytes(),
                 real.etcdVersion(),

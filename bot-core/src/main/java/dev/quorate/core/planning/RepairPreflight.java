@@ -6,7 +6,11 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodObstacles;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
@@ -36,7 +40,9 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     public enum Repair {
         REPLACE("replace-member"),
         RECOVER("recover-cluster"),
-        RESTORE("restore-cluster");
+        RESTORE("restore-cluster"),
+        /// Checked only for pods. On hosts, the detectors report what would keep a member from starting again.
+        RESTART("restart-members");
 
         private final String runbook;
 
@@ -92,12 +98,25 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
             return new NoQuorum();
         }
         var another = ClusterIdGuard.findRefusal(seen);
-        return another.isPresent()
-                ? new Refused(another.get())
-                : new Checked(health, checkScenarios(cluster, listScenarios(new FailureScenarios(seen, health))));
+        if (another.isPresent()) {
+            return new Refused(another.get());
+        }
+        var scenarios = KubernetesAccessDetector.isStatefulSet(seen)
+                ? listPodScenarios(new FailureScenarios(new FailureScenarios(seen, health).withRepairRole(), health))
+                : listScenarios(new FailureScenarios(seen, health));
+        return new Checked(health, checkScenarios(cluster, scenarios, ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)));
     }
 
-    private static List<Scenario> listScenarios(FailureScenarios failures) {
+    /// The obstacles in a StatefulSet are the same with and without the Role for repairs, so the plans suppose it.
+    private static List<Scenario> listPodScenarios(FailureScenarios failures) {
+        var all = listReplacements(failures);
+        if (failures.health().downVoters().isEmpty()) {
+            all.add(new Scenario(Repair.RESTART, Optional.empty(), failures.seen()));
+        }
+        return all;
+    }
+
+    private static List<Scenario> listReplacements(FailureScenarios failures) {
         var health = failures.health();
         var down = health.voters().stream().filter(one -> !health.healthy(one)).toList();
         var all = new ArrayList<Scenario>();
@@ -106,6 +125,12 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 all.add(new Scenario(Repair.REPLACE, Optional.of(one), failures.withWipedMember(one)));
             }
         }
+        return all;
+    }
+
+    private static List<Scenario> listScenarios(FailureScenarios failures) {
+        var health = failures.health();
+        var all = listReplacements(failures);
         health.healthyVoters()
                 .forEach(
                         one -> all.add(new Scenario(Repair.RECOVER, Optional.of(one), failures.withOnlySurvivor(one))));
@@ -115,7 +140,8 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         return all;
     }
 
-    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all) throws InterruptedException {
+    /// Without `hasRights`, the needs of a plan cannot be tried.
+    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, boolean hasRights) throws InterruptedException {
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -124,7 +150,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         }
         var checks = new ArrayList<Trial>();
         for (var at = 0; at < all.size(); at++) {
-            if (planned.get(at) instanceof Plan plan) {
+            if (hasRights && planned.get(at) instanceof Plan plan) {
                 checks.add(new Trial(plan, 1, all.get(at).state()));
             }
         }
@@ -134,9 +160,8 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         var cases = new ArrayList<ScenarioResult>();
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
-                case Plan _ -> results.next();
-                case Refusal(_, _, var why, var remedy) ->
-                    new Readiness(List.of(new Readiness.Obstacle(why, remedy.inOneLine())), List.of(), List.of());
+                case Plan _ -> hasRights ? results.next() : new Readiness(List.of(), List.of(), List.of());
+                case Refusal refusal -> new Readiness(listObstacles(all.get(at), refusal), List.of(), List.of());
             };
             cases.add(new ScenarioResult(
                     all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
@@ -144,17 +169,30 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         return cases;
     }
 
+    /// A refusal tells somebody in an outage what to do now. For pods, this takes it apart into what can be cured in
+    /// advance. The lines of such a cure after its first are commands.
+    private static List<Readiness.Obstacle> listObstacles(Scenario scenario, Refusal refusal) {
+        var inPods = ObservedPod.all(scenario.state())
+                .filter(pod -> pod.leaveToOperator().isEmpty())
+                .filter(pod -> scenario.member().stream().allMatch(member -> member.isAt(pod.host().address())))
+                .map(PodObstacles::new)
+                .flatMap(pod -> (scenario.repair() == Repair.REPLACE ? pod.listForJoin() : pod.listForRestart()).stream())
+                .map(one -> new Readiness.Obstacle(one.why(), Remedy.of(one.remedy().cures()).textWithBlocks()))
+                .toList();
+        return inPods.isEmpty()
+                ? List.of(new Readiness.Obstacle(refusal.why(), refusal.remedy().inOneLine()))
+                : inPods;
+    }
+
     private Planned planRepair(Scenario scenario) {
         var name = scenario.repair().runbook;
         var slots = scenario.member()
                 .map(member ->
                         Map.<String, Ask.Argument>of("X", new Ask.ForMember(toTarget(scenario.repair(), member))))
-                .orElse(Map.of("SNAPSHOT", new Ask.ForName("latest")));
-        var planned = runbooks.stream()
-                .filter(runbook -> runbook.name().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .plan(new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody"), scenario.state());
+                .orElse(scenario.repair() == Repair.RESTORE ? Map.of("SNAPSHOT", new Ask.ForName("latest")) : Map.of());
+        var runbook = runbooks.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+        var ask = new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody");
+        var planned = StatefulSetGuard.planOrRefuse(runbook, ask, scenario.state());
         return planned instanceof Plan plan
                 ? new SnapshotSpaceGuard(disk).requireSpace(plan, scenario.state())
                 : planned;

@@ -81,6 +81,14 @@ public final class StatusHeadline {
         var reserve = quorum.failureTolerance() > 0
                 ? " It can lose " + quorum.failureTolerance() + "."
                 : quorum.healthy() == quorum.voters() ? " One failure stops it." : " One more failure stops it.";
+        var access = new ClientAccess(seen);
+        if (access.hasNoReadyPod()) {
+            return " is down for clients of its Service, because no pod is ready. It has a quorum"
+                    + (clear.alarms().isEmpty()
+                            ? ": "
+                            : ", but writes are refused (alarm " + clear.alarms().getFirst().kind() + "): ")
+                    + count;
+        }
         if (!clear.alarms().isEmpty()) {
             return " is up, but writes are refused (alarm "
                     + clear.alarms().getFirst().kind() + "): " + count;
@@ -91,7 +99,6 @@ public final class StatusHeadline {
         if (quorum.healthy() < quorum.voters() && KubernetesAccessDetector.hidesMembers(findings)) {
             return " has a quorum, and at least " + count + " Kubernetes does not let me check the others.";
         }
-        var access = new ClientAccess(seen);
         var closed = access.closedHosts();
         if (!closed.isEmpty() && access.isOutage()) {
             return " is down for new clients: they cannot connect to "

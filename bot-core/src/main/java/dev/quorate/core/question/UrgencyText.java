@@ -67,6 +67,9 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         if (clear.isCorrupt()) {
             return "Reads may fail too.";
         }
+        if (new ClientAccess(seen).hasNoReadyPod()) {
+            return "Only clients that connect to the pods' own names still get an answer.";
+        }
         if (!clear.alarms().isEmpty()) {
             return "Reads and deletions work.";
         }

@@ -12,9 +12,12 @@ import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// One line of `quorate check`. `instead` says what to do, and is empty if nothing needs doing.
-public record CheckLine(Level level, String what, String instead, List<Finding> causes) {
+/// One line of `quorate check`. `instead` says what to do, and is empty if nothing needs doing. `block` holds
+/// further lines of that advice, such as commands to paste.
+public record CheckLine(Level level, String what, String instead, List<Finding> causes, List<String> block) {
     /// A FAIL makes the whole check fail.
     public enum Level {
         OK,
@@ -29,6 +32,11 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
     public CheckLine {
         what = TextEscaper.escapeLine(what);
         instead = TextEscaper.escapeLine(instead);
+        block = block.stream().map(TextEscaper::escapeLine).toList();
+    }
+
+    public CheckLine(Level level, String what, String instead, List<Finding> causes) {
+        this(level, what, instead, causes, List.of());
     }
 
     public CheckLine(Level level, String what, String instead) {
@@ -62,7 +70,7 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
 
     public CheckLine withPodNames(PodNames names) {
         return new CheckLine(
-                level, names.shorten(what), names.shorten(instead), new PodNameShortener(names).shorten(causes));
+                level, names.shorten(what), names.shorten(instead), new PodNameShortener(names).shorten(causes), block);
     }
 
     public boolean isFailure() {
@@ -70,7 +78,8 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
     }
 
     public String format() {
-        return String.format(Locale.ROOT, "%-4s  %s%s", level.word(), what, instead.isEmpty() ? "" : "  - " + instead);
+        return String.format(Locale.ROOT, "%-4s  %s%s", level.word(), what, instead.isEmpty() ? "" : "  - " + instead)
+                + block.stream().map("\n      "::concat).collect(Collectors.joining());
     }
 
     public ObjectNode toJson(Instant at) {
@@ -80,7 +89,7 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
                 .put("kind", "finding")
                 .put("state", level.word())
                 .put("text", what)
-                .put("instead", instead);
+                .put("instead", Stream.concat(Stream.of(instead), block.stream()).collect(Collectors.joining("\n")));
         return FindingsJson.add(json, causes);
     }
 }

@@ -78,10 +78,6 @@ public final class ClusterDiagnosisCheck {
         var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var findings = new Advisor(planner, detailed).advise().findings();
         var lines = new ArrayList<>(new ClusterWarnings(detailed, findings).lines());
-        if (configuration.isStatefulSet(seen.name())) {
-            lines.add(new RepairReadinessCheck(seen).describeStatefulSet());
-            return lines;
-        }
         lines.addAll(new RepairReadinessCheck(seen)
                 .toLines(preflight.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
         return lines;

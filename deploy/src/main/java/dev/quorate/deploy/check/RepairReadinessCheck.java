@@ -1,10 +1,8 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.planning.RepairPreflight;
@@ -39,31 +37,11 @@ record RepairReadinessCheck(ClusterState seen) {
                         "run `quorate health " + seen.name() + "`"));
             case RepairPreflight.Refused(var refusal) ->
                 List.of(CheckLine.fail(withPrefix("every plan would be refused. " + refusal.why()), refusal.instead()));
-            case RepairPreflight.Checked checked -> describeRepairs(checked);
+            case RepairPreflight.Checked checked ->
+                KubernetesAccessDetector.isStatefulSet(seen)
+                        ? new PodRepairLines(seen).describe(checked)
+                        : describeRepairs(checked);
         };
-    }
-
-    /// A bot that may not repair is no warning, because that is the operator's choice.
-    CheckLine describeStatefulSet() {
-        var pods = seen.hosts().stream().flatMap(host -> host.pod().stream()).toList();
-        var barred = pods.stream()
-                .filter(pod -> pod.repair().helperImage().isEmpty())
-                .map(PodFacts::name)
-                .toList();
-        if (pods.isEmpty()) {
-            return CheckLine.warn(
-                    withPrefix("I cannot tell whether repairs are allowed, because I can read no pod"),
-                    "run `quorate diagnose " + seen.name() + "`");
-        }
-        if (barred.isEmpty()) {
-            return CheckLine.ok(withPrefix("repairs are allowed; I may change a pod after an approval"));
-        }
-        return barred.size() == pods.size()
-                ? CheckLine.ok(withPrefix("repairs are not allowed, so I print kubectl commands that you run; to allow"
-                        + " them, apply " + PodRepairFacts.ROLE_FILE))
-                : CheckLine.warn(
-                        withPrefix("repairs are allowed, but not for " + Amounts.list(barred)),
-                        "add the missing pods to the Role in " + PodRepairFacts.ROLE_FILE);
     }
 
     private List<CheckLine> describeRepairs(RepairPreflight.Checked checked) {
@@ -121,6 +99,7 @@ record RepairReadinessCheck(ClusterState seen) {
             case REPLACE -> "`replace member` would " + work + " for " + hosts;
             case RECOVER -> "`recover cluster` would " + work + " from " + hosts;
             case RESTORE -> "`restore cluster` would " + work + snapshot.orElse("");
+            case RESTART -> "`restart members` would " + work;
         };
     }
 

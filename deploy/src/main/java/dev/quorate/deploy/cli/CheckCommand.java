@@ -135,7 +135,8 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
         return lines.stream()
                 .filter(CheckLine::isFailure)
                 .findFirst()
-                .map(first -> first.what().split(": ", 2)[0] + ": " + first.instead())
+                .map(first -> first.what().split(": ", 2)[0] + ": "
+                        + (first.block().isEmpty() ? first.instead() : "run the commands under its first failure"))
                 .orElse(Usage.commandLineFor("health", config));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.check.ClusterDiagnosisCheck;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -17,6 +18,7 @@ import dev.quorate.deploy.setup.NewPerson;
 import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
+import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.deploy.yaml.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,8 +111,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
-        // folder.
-        check.print(check.runChecks(withoutSshLogins(read, result.tunneled()), Optional.empty()).stream()
+        // folder. The repairs of pods need no login, so they can be planned already.
+        var repairs = result.role().map(_ -> new ClusterDiagnosisCheck(read, new SystemResolver(), clock));
+        check.print(check.runChecks(withoutSshLogins(read, result.tunneled()), repairs).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());

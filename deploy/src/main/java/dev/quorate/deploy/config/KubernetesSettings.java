@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.kubernetes.SecretKey;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
@@ -19,7 +20,7 @@ public record KubernetesSettings(
         Optional<SecretLogin> login,
         Optional<String> helperImage) {
     /// It names its registry, because CRI-O refuses a short name that could be in several.
-    public static final String USUAL_HELPER_IMAGE = "docker.io/library/busybox:1.37";
+    public static final String USUAL_HELPER_IMAGE = PodRepairFacts.DEFAULT_HELPER_IMAGE;
 
     private static final String KEY = "([\\w.-]{1,253})";
 

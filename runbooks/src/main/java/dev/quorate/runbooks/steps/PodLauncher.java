@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -26,6 +27,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -131,19 +133,22 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                 : List.of(VerifySteps.waitUntil(address().value(), "Verify that " + before.words(), before, 30), start);
     }
 
-    /// A chart may probe a new pod only after a minute, and Bitnami's scripts start and stop etcd before that. While no
-    /// pod is ready, as under the NOSPACE alarm, this one would not become so either.
+    /// A chart may probe a new pod only after a minute, so a quicker restart of all would leave a Service without any.
+    /// While no pod is ready, as under the NOSPACE alarm, this one would not become so either.
     @Override
     public List<Step> awaitClients() {
-        var hasProbe = pod.facts().template().findProbe(PodTemplate.KubeletProbe.Kind.READINESS).isPresent();
-        if (!hasProbe || ObservedPod.all(pod.host().seen()).noneMatch(one -> one.facts().isReady())) {
-            return List.of();
+        var template = pod.facts().template();
+        var checks = new ArrayList<Check>();
+        if (template.isStartedByBitnami()) {
+            checks.add(new PodCheck.ScriptEnded(target()));
         }
-        return List.of(VerifySteps.waitUntil(
-                address().value(),
-                "Wait until the pod " + pod.name() + " is ready",
-                new PodCheck.Ready(target()),
-                POD_SECONDS));
+        if (template.findProbe(PodTemplate.KubeletProbe.Kind.READINESS).isPresent()
+                && !new ClientAccess(pod.host().seen()).hasNoReadyPod()) {
+            checks.add(new PodCheck.Ready(target()));
+        }
+        return checks.stream()
+                .map(check -> VerifySteps.waitUntil(address().value(), "Wait until " + check.words(), check, POD_SECONDS))
+                .toList();
     }
 
     Step recreate(Url peerUrl, Check before) {
@@ -163,7 +168,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         var misfit = settings.findMisfit();
         if (!now.version().hasLearners()) {
             misfit = Optional.of("etcd " + now.version() + " has no learners");
-        } else if (pod.facts().template().isBitnami() && pod.host().isUp()) {
+        } else if (settings.replacesScripts() && pod.host().isUp()) {
             // A running member is removed before its pod is held.
             misfit = Optional.of("Bitnami's scripts could delete its data as soon as its member is removed");
         }

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -148,7 +149,8 @@ public final class QuotaDetector implements Detector {
                                         + " their quota. etcd keeps that alarm until it is disarmed."
                                 : "A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
-                .meaning("etcd refuses writes. Reads and deletes still work. Replacing a member would not help.");
+                .meaning("etcd refuses writes. " + describeReads(fullest.member().seen())
+                        + " Replacing a member would not help.");
         if (fullest.shareOfQuota() <= LOWERED_QUOTA_RATIO) {
             return found.curedBy(FREE_SPACE);
         }
@@ -159,6 +161,12 @@ public final class QuotaDetector implements Detector {
                                 + " was lowered below the size of its database. A larger quota takes a restart, which"
                                 + " has to wait for the members that are down.")
                 : found.curedBy(adviseRaisingQuota(fullest));
+    }
+
+    private static String describeReads(ClusterState seen) {
+        return new ClientAccess(seen).hasNoReadyPod()
+                ? "The pods fail their probes until the alarm is disarmed."
+                : "Reads and deletes still work.";
     }
 
     /// The member reads its quota at its start.

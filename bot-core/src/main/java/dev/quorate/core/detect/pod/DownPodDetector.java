@@ -15,7 +15,7 @@ import java.util.Optional;
 /// data comes before the probes and the rollout, because a member without data fails those too.
 public final class DownPodDetector implements Detector {
     private static final List<PodCause> CAUSES = List.of(
-            new LostNodeCause(), new PendingPodCause(), new PodDataCause(), new KilledPodCause(), new RolloutCause());
+            new LostNodeCause(), new PendingPodCause(), new PodDataCause(), new HangingScriptCause(), new KilledPodCause(), new RolloutCause());
 
     @Override
     public List<Code> codes() {
@@ -62,9 +62,9 @@ public final class DownPodDetector implements Detector {
     }
 
     private static Finding addCautions(Finding finding, ObservedPod pod) {
-        var scripts = pod.template().isBitnami() && pod.hasRun()
-                ? " Bitnami's scripts start this etcd. They delete its data directory by themselves if they take the"
-                        + " member for removed, and newer ones after any fatal error."
+        var scripts = pod.template().isStartedByBitnami() && pod.hasRun()
+                ? " Bitnami's scripts start this etcd. They may delete its data directory by themselves if they take"
+                        + " the member for removed."
                 : "";
         var mustStayDown = finding.layer() == Layer.DATA
                 && !pod.isHeld()

@@ -50,8 +50,7 @@ public record JoinSettings(ObservedPod pod, String members) {
     /// Whether plain etcd starts in place of Bitnami's scripts, which would add a member of their own. They pass on
     /// the container's variables, so it has the same settings.
     public boolean replacesScripts() {
-        var command = pod.template().command();
-        return pod.template().isBitnami() && (command.isEmpty() || !ExecStartArguments.isEtcd(command.getFirst()));
+        return pod.template().isStartedByBitnami();
     }
 
     /// Plain etcd would not get what the scripts are told on their command line.

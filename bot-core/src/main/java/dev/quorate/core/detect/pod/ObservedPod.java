@@ -203,6 +203,10 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .toList();
     }
 
+    String describeRestarts() {
+        return "The pod has restarted " + Amounts.count(facts.status().map(PodFacts.Status::restarts).orElse(0), "time") + ".";
+    }
+
     /// Returns the newest event with one of these reasons.
     Optional<PodFacts.Event> findEvent(String... reasons) {
         return facts.events().reversed().stream()

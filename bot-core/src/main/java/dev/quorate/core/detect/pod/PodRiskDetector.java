@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.finding.Code;
@@ -44,12 +45,20 @@ public final class PodRiskDetector implements Detector {
             "Some hooks remove the member whenever its pod stops, and others do nothing.",
             "Read the hook. With the Role for repairs, Quorate reads it itself.");
 
+    private static final Code NONE_READY = new Code(
+            "pods-not-ready",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "etcd has a quorum, and clients of its Service cannot connect.",
+            "No pod passes its readiness probe, so the Service has no endpoint.",
+            "Repair what the probe's events name. Pods that have just started become ready by themselves.");
+
     /// So many kills are a pattern, also if etcd happens to be up between two of them.
     private static final int REPEATED_KILLS = 3;
 
     @Override
     public List<Code> codes() {
-        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA, HOOK_REMOVES, HOOK_UNKNOWN);
+        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA, HOOK_REMOVES, HOOK_UNKNOWN, NONE_READY);
     }
 
     @Override
@@ -68,7 +77,20 @@ public final class PodRiskDetector implements Detector {
                 .filter(risks -> !risks.isEmpty())
                 .limit(1)
                 .flatMap(List::stream);
-        return Stream.concat(ofPods, ofScripts).toList();
+        var ofService = pods.stream().limit(1).flatMap(pod -> detectNoneReady(pod).stream());
+        return Stream.of(ofService, ofPods, ofScripts).flatMap(found -> found).toList();
+    }
+
+    /// An alarm fails most probes, and has a finding of its own.
+    private static Optional<Finding> detectNoneReady(ObservedPod pod) {
+        var isServing = pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
+        if (!isServing || !new ClientAccess(pod.seen()).hasNoReadyPod()) {
+            return Optional.empty();
+        }
+        return Optional.of(NONE_READY
+                .inCluster("No pod is ready, so a Service sends no client to etcd.")
+                .shownBy(pod.quoteEvent("Unhealthy"))
+                .curedBy(pod.describe("If the pods have only just started, wait for their first probe. Otherwise see why it fails:")));
     }
 
     /// Why the member would not come back with its data if its pod were deleted, as by a drain.
@@ -82,7 +104,9 @@ public final class PodRiskDetector implements Detector {
                 .filter(exit -> pod.isRecent(exit.ended()))
                 .flatMap(_ -> new KilledPodCause().detect(pod))
                 .map(finding -> finding.meaning("It is up again now. " + finding.meaning()))
-                .map(finding -> isRepeated ? finding : finding.as(Severity.NOTE).withCures(List.of()));
+                .map(finding -> isRepeated && !finding.code().equals(ProbeKill.CONSEQUENCE)
+                        ? finding
+                        : finding.as(Severity.NOTE).withCures(List.of()));
     }
 
     static Optional<Finding> detectFleetingData(ObservedPod pod) {
