@@ -167,6 +167,57 @@ final class ContainerVolumeScriptsTest {
                 .allSatisfy(text -> assertThat(text).contains("helper container (sh: dd: not found)"));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_wal_in_a_directory_of_its_own_is_read_and_moves_with_the_data(Tools tools) throws Exception {
+        var wal = data.resolve("wal");
+        long index;
+        try (var member = new RealMember(data, 100_000, "--wal-dir=" + wal)) {
+            member.put("key", new byte[2000]);
+            index = member.status().raftIndex();
+            member.stop();
+        }
+        var shell = LocalContainerShell.owning(volume, tools);
+        var apart = scripts.withWalDirectory(wal.toString());
+
+        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE)).data().wal()).isPresent();
+        assertThat(((WalResult.Read) apart.readWal(shell, POD, path, DEADLINE)).end().index()).isEqualTo(index);
+
+        // The log alone is still the member's data.
+        Files.move(data.resolve("member"), volume.resolve("gone"));
+        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE)).data().hasMember()).isTrue();
+        assertThat(apart.setAside(shell, new Action.SetAside(POD, path, "old"), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(wal).doesNotExist();
+        assertThat(data.resolve("wal.old")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void what_bitnamis_scripts_have_noted_about_the_old_member_is_set_aside_too() throws Exception {
+        Files.createDirectories(data.resolve("member"));
+        var notes = List.of(data.resolve("member_id"), volume.resolve("member_removal.log"));
+        for (var note : notes) {
+            Files.writeString(note, "8e9e05c52164694d");
+        }
+
+        assertThat(setAside(LocalContainerShell.owning(volume, Tools.BUSYBOX))).isInstanceOf(CallOutcome.Done.class);
+        assertThat(notes).allSatisfy(note -> {
+            assertThat(note).doesNotExist();
+            assertThat(Path.of(note + ".old")).exists();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_hook_is_read_in_full_or_not_at_all(Tools tools) throws Exception {
+        var hook = Files.writeString(volume.resolve("stop.sh"), "sleep 1\n".repeat(20));
+        var large = Files.writeString(volume.resolve("large.sh"), "\n".repeat(70_000) + "leave\n");
+        var shell = LocalContainerShell.owning(volume, tools);
+
+        assertThat(scripts.readHook(shell, hook.toString(), DEADLINE)).contains("sleep 1\n".repeat(20));
+        assertThat(scripts.readHook(shell, volume + "/absent.sh", DEADLINE)).contains("");
+        assertThat(scripts.readHook(shell, large.toString(), DEADLINE)).isEmpty();
+    }
+
     private Path writeMember() throws IOException, InterruptedException {
         try (var member = new RealMember(data, 100_000)) {
             member.put("key", new byte[2000]);

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /// Reads what kubelet, the scheduler and the controllers report about a pod.
 record PodStatusParser(String container, Redactor redaction) {
     private static final int MAX_EVENTS = 20;
+    private static final int MAX_READINESS_EVENTS = 3;
 
     /// Kubernetes tells in ordinary events why a claim is pending.
     private static final Set<String> CLAIM_REASONS = Set.of(
@@ -84,8 +86,15 @@ record PodStatusParser(String container, Redactor redaction) {
                 .filter(this::isTelling)
                 .map(this::parseEvent)
                 .sorted(Comparator.comparing(PodFacts.Event::at))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        // The output of a command differs each time, so each of its failures is an event, and would push out the kill.
+        var unready = events.stream().filter(PodStatusParser::isFailedReadiness).toList();
+        events.removeAll(unready.subList(0, Math.max(0, unready.size() - MAX_READINESS_EVENTS)));
         return events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size());
+    }
+
+    private static boolean isFailedReadiness(PodFacts.Event event) {
+        return event.reason().equals("Unhealthy") && event.message().contains("Readiness probe");
     }
 
     /// The failed probe of a sidecar is left out, because it would read like one of etcd.

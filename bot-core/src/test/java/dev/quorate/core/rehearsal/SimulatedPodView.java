@@ -139,7 +139,9 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.of(volume));
+                Optional.of(volume),
+                List.of(new PodTemplate.KubeletProbe(PodTemplate.KubeletProbe.Kind.READINESS, "/readyz")),
+                List.of(volume.mountPath()));
     }
 
     private PodFacts.Status status(SimulatedPod pod) {

@@ -148,6 +148,32 @@ final class PodActionsTest {
         assertThat(join.path("args")).hasToString("[\"--flag\"]");
         assertThat(join.path("env").findValuesAsText("name")).containsExactly("A", "POD", "B");
         assertThat(join.at("/env/0")).hasToString("{\"name\":\"A\",\"value\":\"1\"}");
+    }
+
+    @Test
+    void a_start_with_a_command_drops_the_arguments_of_the_script() {
+        var api = new WritableKubernetes("healthy");
+        api.recorded.edit(WritableKubernetes.POD, pod -> pod.withArray("/spec/containers/0/args").add("/run.sh"));
+
+        var start = new PodAction.StartInPod(
+                TARGET, "join-1", "etcd:usual", peerUrl(), new TreeMap<>(), List.of(), false, List.of("etcd"));
+        assertThat(api.held().act(start)).isEqualTo(DONE);
+
+        var join = api.patches.getLast().at("/spec/ephemeralContainers/0");
+        assertThat(join.path("command")).hasToString("[\"etcd\"]");
+        assertThat(join.has("args")).isFalse();
+    }
+
+    @Test
+    void the_scripts_get_the_wal_directory_of_the_pod() {
+        var api = new WritableKubernetes("healthy");
+        api.recorded.edit(
+                WritableKubernetes.POD,
+                pod -> pod.withArray("/spec/containers/0/command").add("--wal-dir=/var/lib/etcd/wal"));
+
+        api.held().act(new Action.SetAside(WritableKubernetes.HOST, "/var/lib/etcd/data", "old"));
+
+        assertThat(api.scripts.walDirectory).isEqualTo("/var/lib/etcd/wal");
         assertThat(join.findValuesAsText("mountPath")).containsExactly("/var/lib/etcd", "/tls");
     }
 

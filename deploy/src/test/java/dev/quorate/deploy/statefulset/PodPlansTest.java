@@ -117,14 +117,14 @@ final class PodPlansTest {
     static Stream<Arguments> obstacles() {
         return Stream.of(
                 obstacle(
-                        "preStop hook of etcd-1, which removes",
+                        "preStop hook removes a member",
                         "take that hook out",
                         cluster -> setHook(cluster, "sh", "-c", "etcdctl member remove $(member_hash)")),
-                obstacle("which may remove", "take that hook out", cluster -> setHook(cluster, "/scripts/leave.sh")),
+                obstacle("cannot tell whether it removes", "take that hook out", cluster -> setHook(cluster, "/scripts/leave.sh")),
                 obstacle(
                         "Bitnami's preStop hook",
                         "removeMemberOnContainerTermination=false",
-                        cluster -> cluster.useBitnami().addPreStopHook()),
+                        cluster -> cluster.useBitnami().setHookScript(RecordedCluster.REMOVING_HOOK)),
                 obstacle(
                         "restore their last snapshot",
                         "disasterRecovery.enabled=false",
@@ -205,9 +205,7 @@ final class PodPlansTest {
     }
 
     @Test
-    void keepsThePrintedCommandsForBitnamiAndWithoutTheRole() {
-        assertThat(refusalText(repairable("wiped").useBitnami(), REPLACE))
-                .contains("Bitnami's scripts", "member add etcd-1");
+    void keepsThePrintedCommandsWithoutTheRole() {
         assertThat(refusalText(new RecordedCluster("wiped"), REPLACE))
                 .contains("quorate-repair-role.yaml", "member add etcd-1");
     }

@@ -17,6 +17,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.RepairPreflight;
+import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.Questions;
@@ -24,6 +26,7 @@ import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.kubernetes.PodHosts;
 import dev.quorate.kubernetes.RepairAccess;
+import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +36,9 @@ import java.util.function.Consumer;
 
 /// A recording that is observed, diagnosed and planned for as the bot does it. Every answer is checked for advice
 /// that fits only hosts, and for the syntax of its commands.
-final class RecordedCluster {
+public final class RecordedCluster {
     static final String MIDDLE = "etcd-1";
+    public static final String REMOVING_HOOK = "#!/bin/bash\nset -e\netcdctl member remove \"$(own_id)\" >removal.log\n";
 
     final RecordedKubernetes api;
     final ScriptedEtcd etcd;
@@ -43,7 +47,10 @@ final class RecordedCluster {
     private Optional<Sighting> before = Optional.empty();
     private Optional<RepairAccess> repairs = Optional.empty();
 
-    RecordedCluster(String fault) {
+    /// It takes only dry runs and reviews, and has the scripts.
+    final WritableKubernetes writer = new WritableKubernetes("healthy");
+
+    public RecordedCluster(String fault) {
         api = new RecordedKubernetes(fault);
         clock = new SettableClock(api.recordedAt());
         etcd = new ScriptedEtcd(clock);
@@ -59,10 +66,45 @@ final class RecordedCluster {
     }
 
     /// Gives the bot the Role for repairs.
-    RecordedCluster allowRepairs() {
-        var writer = new WritableKubernetes("healthy");
+    public RecordedCluster allowRepairs() {
         repairs = Optional.of(new RepairAccess(writer, writer.scripts, "busybox:1.37"));
         return this;
+    }
+
+    /// The bot has the setting for repairs, and Kubernetes denies them.
+    public RecordedCluster denyRepairs() {
+        writer.deniedVerbs.add("patch");
+        return allowRepairs();
+    }
+
+    /// Gives the hook's file this text, which the bot can read with the Role for repairs.
+    public RecordedCluster setHookScript(String text) {
+        writer.scripts.hook = Optional.of(text);
+        return addPreStopHook();
+    }
+
+    public RecordedCluster editDocument(String document, Consumer<ObjectNode> change) {
+        api.edit(document, change);
+        return this;
+    }
+
+    public RecordedCluster forbid(String documents) {
+        api.fail(documents, KubernetesException.Kind.FORBIDDEN);
+        return this;
+    }
+
+    public RecordedCluster addFlag(String flag) {
+        return editContainers(container -> container.withArray("/command").add(flag));
+    }
+
+    /// What `quorate check` finds out, and its observation.
+    public record Preflight(ClusterState seen, RepairPreflight.Result result) {}
+
+    public Preflight runPreflight() throws InterruptedException {
+        var reader = connect();
+        var seen = new Observer(clock).observe(reader, Purpose.DECISION);
+        return new Preflight(
+                seen, new RepairPreflight(Runbooks.all(), Disk.UNLIMITED, clock).check(reader, seen, Optional.empty()));
     }
 
     RecordedCluster editPod(String pod, Consumer<ObjectNode> change) {
@@ -77,11 +119,11 @@ final class RecordedCluster {
         return this;
     }
 
-    RecordedCluster editContainers(Consumer<ObjectNode> change) {
+    public RecordedCluster editContainers(Consumer<ObjectNode> change) {
         return editSpecs(spec -> change.accept(spec.withObject("/containers/0")));
     }
 
-    RecordedCluster setCommand(String... words) {
+    public RecordedCluster setCommand(String... words) {
         return editContainers(container -> List.of(words).forEach(container.putArray("command")::add));
     }
 
@@ -106,7 +148,7 @@ final class RecordedCluster {
         return this;
     }
 
-    RecordedCluster useBitnami() {
+    public RecordedCluster useBitnami() {
         return editContainers(container ->
                         container.put("image", "docker.io/bitnami/etcd:3.6.4").remove("command"))
                 .setVariable("ETCD_DATA_DIR", "/var/lib/etcd/data");

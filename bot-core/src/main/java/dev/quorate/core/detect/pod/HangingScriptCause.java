@@ -20,8 +20,8 @@ final class HangingScriptCause implements PodCause {
             Layer.UNKNOWN,
             Severity.WARNING,
             "A pod with Bitnami's scripts is `Running`, nothing listens, and its log has no line of etcd.",
-            "The script waits for a trial start of etcd that has crashed, most often on a damaged database.",
-            "Read the hidden log in the pod. If the data is damaged, `replace member`.");
+            "The script waits for a trial start of etcd that has crashed, most often on damaged or missing data.",
+            "Read the hidden log in the pod. If the data is the fault, `replace member`.");
 
     @Override
     public List<Code> codes() {
@@ -39,7 +39,7 @@ final class HangingScriptCause implements PodCause {
                 "The script keeps what etcd has logged in a temporary file:",
                 "exec " + pod.name() + " -c " + pod.template().container() + " -- sh -c 'cat /tmp/tmp.*'");
         var choice = new Cure.Choice(
-                "Does that show a panic, or a damaged database or write-ahead log?",
+                "Does it end with a panic, with damaged data, or with \"has already been bootstrapped\"?",
                 List.of(new Cure.Command(
                         "Replace the member. It gets its data from the others.", BotCommand.replace(host.address()))),
                 List.of(new Cure.ByHand("Repair what its last line names. A new member would fail in the same way.")));

@@ -1,0 +1,95 @@
+package dev.quorate.deploy.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.deploy.statefulset.RecordedCluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// What `quorate check` and `quorate init` say about the repairs of a StatefulSet.
+final class PodRepairLinesTest {
+    private final RecordedCluster cluster = new RecordedCluster("healthy");
+
+    @Test
+    void with_the_role_both_repairs_are_planned_and_tried() throws InterruptedException {
+        var lines = check(cluster.allowRepairs());
+
+        assertThat(lines).allMatch(line -> line.startsWith("ok"));
+        assertThat(lines)
+                .anyMatch(line -> line.matches(".*`replace member` would work for etcd-0.*, etcd-1.*, etcd-2.*"))
+                .anyMatch(line -> line.endsWith("`restart members` would work"));
+    }
+
+    @Test
+    void without_the_role_it_says_what_the_role_would_add() throws InterruptedException {
+        var lines = check(cluster.denyRepairs());
+
+        assertThat(lines).allMatch(line -> line.startsWith("ok"));
+        assertThat(String.join("\n", lines))
+                .contains("apply quorate-repair-role.yaml", "`restart members` would work with that Role");
+    }
+
+    @Test
+    void it_names_all_obstacles_at_once_and_each_only_once() throws InterruptedException {
+        addObstacles(cluster.allowRepairs());
+
+        assertThat(check(cluster).stream().filter(line -> line.startsWith("fail")))
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("`replace member` and `restart members`", "preStop hook"),
+                        line -> assertThat(line).contains("`replace member` and `restart members`", "wal-dir"),
+                        line -> assertThat(line)
+                                .contains(": `replace member` would not", "OrderedReady")
+                                .containsPattern("\\n +q_kubectl delete statefulset"),
+                        line -> assertThat(line).contains(": `replace member` would not", "publishNotReadyAddresses"));
+    }
+
+    @Test
+    void without_the_role_the_obstacles_are_only_warnings() throws InterruptedException {
+        addObstacles(cluster.denyRepairs());
+
+        assertThat(check(cluster))
+                .noneMatch(line -> line.startsWith("fail"))
+                .anyMatch(line -> line.startsWith("warn") && line.contains("OrderedReady"));
+    }
+
+    @Test
+    void a_hook_that_only_the_role_could_read_is_no_obstacle_and_no_promise() throws InterruptedException {
+        var lines = check(cluster.denyRepairs().useBitnami().setHookScript(""));
+
+        assertThat(lines)
+                .filteredOn(line -> line.contains("would work"))
+                .hasSize(2)
+                .allMatch(line -> line.contains("if the preStop hook removes no member"));
+    }
+
+    @Test
+    void a_role_without_the_config_map_is_told_which_right_it_lacks() throws InterruptedException {
+        cluster.allowRepairs()
+                .forbid("configmaps/")
+                .setCommand("etcd")
+                .editContainers(container -> container
+                        .withArray("/envFrom")
+                        .addObject()
+                        .putObject("configMapRef")
+                        .put("name", "settings"));
+
+        assertThat(check(cluster))
+                .noneMatch(line -> line.startsWith("fail") || line.contains("would work"))
+                .anyMatch(line -> line.contains("`restart members` would not work")
+                        && line.contains("ConfigMap settings")
+                        && line.contains("`get`"));
+    }
+
+    private static void addObstacles(RecordedCluster cluster) {
+        cluster.setHookScript(RecordedCluster.REMOVING_HOOK)
+                .addFlag("--wal-dir=/elsewhere/wal")
+                .editDocument("statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"))
+                .editDocument("service", service -> service.withObject("/spec").put("publishNotReadyAddresses", false));
+    }
+
+    private static List<String> check(RecordedCluster cluster) throws InterruptedException {
+        var preflight = cluster.runPreflight();
+        return new RepairReadinessCheck(preflight.seen())
+                .toLines(preflight.result()).stream().map(CheckLine::format).toList();
+    }
+}
