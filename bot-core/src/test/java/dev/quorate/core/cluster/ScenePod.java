@@ -30,6 +30,7 @@ public final class ScenePod {
                 Optional.empty(),
                 List.of(),
                 Optional.empty());
+        var isReady = state instanceof PodFacts.Running;
         var status = new PodFacts.Status(
                 uid,
                 Optional.of("node2"),
@@ -37,8 +38,8 @@ public final class ScenePod {
                 Scene.AT,
                 Optional.empty(),
                 Optional.empty(),
-                false,
-                false,
+                isReady,
+                isReady,
                 state,
                 Optional.empty(),
                 0);

@@ -148,6 +148,7 @@ final class PodActionsTest {
         assertThat(join.path("args")).hasToString("[\"--flag\"]");
         assertThat(join.path("env").findValuesAsText("name")).containsExactly("A", "POD", "B");
         assertThat(join.at("/env/0")).hasToString("{\"name\":\"A\",\"value\":\"1\"}");
+        assertThat(join.findValuesAsText("mountPath")).containsExactly("/var/lib/etcd", "/tls");
     }
 
     @Test
@@ -174,7 +175,6 @@ final class PodActionsTest {
         api.held().act(new Action.SetAside(WritableKubernetes.HOST, "/var/lib/etcd/data", "old"));
 
         assertThat(api.scripts.walDirectory).isEqualTo("/var/lib/etcd/wal");
-        assertThat(join.findValuesAsText("mountPath")).containsExactly("/var/lib/etcd", "/tls");
     }
 
     @Test

@@ -203,7 +203,18 @@ final class PodChartsTest {
                 .refuse(REPLACE);
 
         assertThat(answer.text()).contains("OrderedReady", "no DNS name");
-        assertThat(answer.script()).contains("--cascade=orphan", "publishNotReadyAddresses");
+        assertThat(answer.script())
+                .containsSubsequence("--cascade=orphan", "create -f", "managedFields", "publishNotReadyAddresses");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"liveness", "stuck-rollout"})
+    void leavesEachFieldOfTheStatefulSetToItsManager(String fault) {
+        var lines = new RecordedCluster(fault).diagnose().shell();
+
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("q_change() ") && line.contains("managedFields"))
+                .noneMatch(line -> line.matches("q_kubectl (patch|set|rollout undo) .*statefulset.*"));
     }
 
     private static RecordedCluster bitnami(String fault) {

@@ -49,7 +49,7 @@ final class KilledPodCause implements PodCause {
                 .map(doubled -> KubectlScript.changeTemplate(
                         pod,
                         "Raise the limit to " + doubled + ".",
-                        "q_kubectl set resources statefulset "
+                        "set resources statefulset "
                                 + pod.set().name().name() + " -c "
                                 + pod.template().container() + " --limits=memory=" + doubled));
         return pod.toFinding(OUT_OF_MEMORY, "etcd in " + pod.name() + " was OOM-killed.")

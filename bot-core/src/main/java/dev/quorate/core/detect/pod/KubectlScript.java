@@ -40,9 +40,21 @@ final class KubectlScript {
         return this;
     }
 
+    /// Changes the StatefulSet with these arguments of kubectl, and gives its fields back to their earlier managers.
+    /// Otherwise they would be kubectl's, and Helm's next server-side apply would fail with a conflict.
+    KubectlScript changeSet(String arguments) {
+        var set = "statefulset " + pod.set().name().name();
+        var definition = "q_change() { owners=$(q_kubectl get " + set + " --show-managed-fields -o"
+                + " 'jsonpath={.metadata.managedFields}'); q_kubectl \"$@\"; q_kubectl patch " + set
+                + " --type=merge -p \"{\\\"metadata\\\":{\\\"managedFields\\\":${owners:-[]}}}\" >/dev/null; }";
+        if (!lines.contains(definition)) {
+            add(definition);
+        }
+        return add("q_change " + arguments);
+    }
+
     KubectlScript patchStrategy(String json) {
-        return add("q_kubectl patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":"
-                + json + "}}'");
+        return changeSet("patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":" + json + "}}'");
     }
 
     /// Lets a rolling update replace the pods from this ordinal up.
@@ -59,12 +71,11 @@ final class KubectlScript {
 
     /// A changed template makes Kubernetes delete a healthy pod while this one is down, which can cost the quorum. So
     /// this pod gets the new template first, and the others only when it is ready.
-    static Cure changeTemplate(ObservedPod pod, String words, String command) {
+    static Cure changeTemplate(ObservedPod pod, String words, String arguments) {
         var script = new KubectlScript(pod);
         var partition = pod.set().partition();
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
-        script.add(
-                command,
+        script.changeSet(arguments).add(
                 "q_kubectl delete pod " + pod.name(),
                 "q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + pod.name());
         partition.ifPresent(script::rollFrom);

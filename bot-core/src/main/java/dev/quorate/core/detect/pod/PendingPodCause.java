@@ -83,7 +83,8 @@ final class PendingPodCause implements PodCause {
                                     + Amounts.count(set.replicas(), "replica") + ".")
                     .meaning("Scaling down removes no member, so it still counts toward the quorum.")
                     .curedBy(pod.kubectl(
-                            "Unless somebody has scaled it down for a repair, scale it up again:",
+                            "Unless somebody has scaled it down for a repair, scale it up again. If that was done with"
+                                    + " Helm, use Helm for this too. Otherwise:",
                             "scale statefulset " + set.name().name() + " --replicas=" + wanted)));
         }
         var blocker = ObservedPod.all(pod.seen())
@@ -112,20 +113,23 @@ final class PendingPodCause implements PodCause {
         return pod.host().quorum().isPresent() ? List.of() : List.of(makeParallel(pod));
     }
 
-    /// The policy cannot be changed, so the StatefulSet is made anew around its pods.
+    /// The policy cannot be changed, so the StatefulSet is made anew around its pods. Its fields get their old managers
+    /// back, or Helm's next server-side apply would fail with conflicts.
     static Cure makeParallel(ObservedPod pod) {
         var name = pod.set().name().name();
         var file = name + "-statefulset.json";
         return new KubectlScript(pod)
                 .add(
-                        "q_kubectl get statefulset " + name + " -o json | jq -e 'select(.status.updateRevision =="
+                        "q_kubectl get statefulset " + name + " --show-managed-fields -o json | jq -e 'select(.status.updateRevision =="
                                 + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
                                 + " != \"Delete\") | del(.status, .metadata.uid, .metadata.resourceVersion) |"
                                 + " .spec.podManagementPolicy = \"Parallel\"' >" + file,
                         "q_kubectl delete statefulset " + name + " --cascade=orphan",
-                        "q_kubectl create -f " + file)
-                .toCure("Create the StatefulSet again with the policy Parallel, and set that in your chart too. Its"
-                        + " pods and claims stay.");
+                        "q_kubectl create -f " + file,
+                        "q_kubectl patch statefulset " + name + " --type=merge -p \"$(jq -c '{metadata: {managedFields:"
+                                + " .metadata.managedFields}}' " + file + ")\"")
+                .toCure("Create the StatefulSet again with the policy Parallel. Its pods and claims stay. If your chart"
+                        + " sets the policy, change it there too, or the next upgrade fails.");
     }
 
     private static Finding explainUnscheduled(ObservedPod pod, String why) {

@@ -240,7 +240,7 @@ public record PodObstacles(ObservedPod pod) {
                         "The Service " + set.service() + " has no DNS name for a pod that is not ready, so the others"
                                 + " could not reach the new member.",
                         pod.kubectl(
-                                "Publish those pods too, and set that in your chart:",
+                                "Publish those pods too, also in your chart if it has such a value:",
                                 KubectlScript.publishUnready(set))));
     }
 

@@ -70,7 +70,7 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
                 .curedBy(KubectlScript.changeTemplate(
                         pod,
                         "Give the probe ten minutes.",
-                        "q_kubectl patch statefulset " + pod.set().name().name()
+                        "patch statefulset " + pod.set().name().name()
                                 + " -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\""
                                 + pod.template().container() + "\",\"" + name()
                                 + "Probe\":{\"periodSeconds\":10,\"timeoutSeconds\":10,"

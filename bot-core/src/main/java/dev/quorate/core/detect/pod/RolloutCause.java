@@ -141,7 +141,7 @@ final class RolloutCause implements PodCause {
                 .map(PodFacts.Status::revision)
                 .filter(StatefulSetName::isValid)
                 .map(revision -> KubectlScript.changeTemplate(
-                        pod, "Go back to the template that works.", toUndoCommand(pod, revision)));
+                        pod, "Go back to the template that works.", toUndoArguments(pod, revision)));
     }
 
     /// No pod shows a template that works, so this goes back to the last one with which all pods were ready. Only a
@@ -168,15 +168,14 @@ final class RolloutCause implements PodCause {
                 set.updateRevision().equals(last)
                         ? pod.release()
                         : new KubectlScript(pod)
-                                .add(
-                                        toUndoCommand(pod, last),
-                                        "q_kubectl delete pod " + pod.name() + " --ignore-not-found")
+                                .changeSet(toUndoArguments(pod, last))
+                                .add("q_kubectl delete pod " + pod.name() + " --ignore-not-found")
                                 .toCure("Go back to the last template with which all pods were ready. Make the same"
                                         + " change in your chart or manifest, or the next deployment undoes it."));
     }
 
-    private static String toUndoCommand(ObservedPod pod, String revision) {
-        return "q_kubectl rollout undo statefulset " + pod.set().name().name()
+    private static String toUndoArguments(ObservedPod pod, String revision) {
+        return "rollout undo statefulset " + pod.set().name().name()
                 + " --to-revision=\"$(q_kubectl get controllerrevision " + revision + " -o 'jsonpath={.revision}')\"";
     }
 }
