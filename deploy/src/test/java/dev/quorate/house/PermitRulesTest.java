@@ -12,11 +12,15 @@ import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.host.script.HostScript;
+import dev.quorate.kubernetes.RepairAccess;
+import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.kubernetes.api.KubernetesReader;
 import dev.quorate.kubernetes.api.KubernetesWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,10 +28,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +45,7 @@ import org.junit.jupiter.api.Test;
 @Tag("house")
 final class PermitRulesTest {
     private static final Set<String> ACTING_METHODS = Set.of("call", "execute", "executeAndObserve");
+    private static final Set<String> CHANGING_CODE = Set.of("HostActionRunner", "MutatingCalls", "PodActionRunner");
 
     private final JavaClasses all = CompiledClasses.everyone();
 
@@ -98,21 +105,14 @@ final class PermitRulesTest {
 
     @Test
     void only_votes_and_orders_take_a_permit_from_a_decision() {
-        assertThat(originsOf(
-                        all,
-                        access -> access.getTargetOwner().isEquivalentTo(ApprovalDecision.Permitted.class)
-                                && access.getName().equals("permit")))
+        assertThat(namesOf(originsOf(all, PermitRulesTest::takesPermit)))
                 .containsExactly("Permitted", "RunControlHandler", "RunResumer", "VoteHandler");
     }
 
     @Test
     void in_the_adapters_only_the_methods_that_act_reach_the_code_that_changes() {
-        var changing = Set.of("HostActionRunner", "MutatingCalls", "PodActionRunner");
         var callers = accesses(all)
-                .filter(access -> changing.contains(access.getTargetOwner().getSimpleName()))
-                .filter(access -> !access.getOriginOwner()
-                        .getName()
-                        .startsWith(access.getTargetOwner().getName()))
+                .filter(PermitRulesTest::reachesChangingCode)
                 .map(access -> access.getOriginOwner().getSimpleName() + "."
                         + access.getOrigin().getName());
 
@@ -130,44 +130,131 @@ final class PermitRulesTest {
 
     @Test
     void only_the_runner_of_pod_actions_changes_a_pod_or_its_volume() {
-        assertThat(callersOf(KubernetesWriter.class, "patch", "delete")).containsExactly("PodChanger");
-        assertThat(callersOf(VolumeScripts.class, "setAside")).containsExactly("PodActionRunner");
-        assertThat(originsOf(
+        assertThat(namesOf(originsOf(all, PermitRulesTest::changesObject))).containsExactly("PodChanger");
+        assertThat(namesOf(originsOf(all, PermitRulesTest::changesVolume))).containsExactly("PodActionRunner");
+        assertThat(namesOf(originsOf(
                         all,
                         access -> access.getTargetOwner().getSimpleName().equals("PodChanger")
-                                && access.getName().equals("change")))
+                                && access.getName().equals("change"))))
                 .containsExactly("PodActionRunner");
     }
 
-    private Set<String> callersOf(Class<?> port, String... methods) {
-        return originsOf(
-                all,
-                access -> access.getTargetOwner().isAssignableTo(port)
-                        && List.of(methods).contains(access.getName()));
+    @Test
+    void a_shell_in_a_pod_is_opened_in_two_places_and_runs_only_the_known_scripts() {
+        assertThat(namesOf(originsOf(all, PermitRulesTest::opensShell)))
+                .containsExactly("PodActionRunner", "PodInspector");
+        assertThat(namesOf(originsOf(all, PermitRulesTest::runsCommand))).containsExactly("ContainerScriptRunner");
+    }
+
+    @Test
+    void code_that_reads_pods_has_no_writer_no_shell_and_no_script_that_changes() {
+        // ContainerReader is part of PodInspector, and KubernetesConnection makes the RepairAccess.
+        assertThat(namesOf(usersOfPodTools(all)))
+                .containsExactly(
+                        "ContainerReader",
+                        "ContainerScriptRunner",
+                        "ContainerVolumeScripts",
+                        "KubernetesConnection",
+                        "PodActionRunner",
+                        "PodChanger",
+                        "PodInspector",
+                        "RepairAccess");
+        var members = all.stream()
+                .filter(type -> type.getName().startsWith("dev.quorate.kubernetes.PodInspector"))
+                .flatMap(type -> type.getMembers().stream())
+                .filter(member -> !member.getModifiers().contains(JavaModifier.PRIVATE));
+        assertThat(members)
+                .isNotEmpty()
+                .noneMatch(member -> member.getAllInvolvedRawTypes().stream().anyMatch(PermitRulesTest::isPodTool));
+    }
+
+    @Test
+    void a_command_in_a_pod_is_found_behind_a_cast_or_a_method_reference_and_so_is_a_shell_that_is_only_kept() {
+        var planted = new ClassFileImporter()
+                .importClasses(CastingToWriter.class, Running.class, SettingAside.class, Keeping.class);
+
+        assertThat(namesOf(originsOf(planted, PermitRulesTest::opensShell))).containsExactly("CastingToWriter");
+        assertThat(namesOf(originsOf(planted, PermitRulesTest::changesObject))).containsExactly("CastingToWriter");
+        assertThat(namesOf(originsOf(planted, PermitRulesTest::runsCommand))).containsExactly("Running");
+        assertThat(namesOf(originsOf(planted, PermitRulesTest::changesVolume))).containsExactly("SettingAside");
+        assertThat(namesOf(usersOfPodTools(planted)))
+                .containsExactly("CastingToWriter", "Keeping", "Running", "SettingAside");
+    }
+
+    private static boolean changesObject(JavaAccess<?> access) {
+        return calls(access, KubernetesWriter.class, "patch") || calls(access, KubernetesWriter.class, "delete");
+    }
+
+    private static boolean changesVolume(JavaAccess<?> access) {
+        return calls(access, VolumeScripts.class, "setAside");
+    }
+
+    private static boolean opensShell(JavaAccess<?> access) {
+        return calls(access, KubernetesWriter.class, "shell");
+    }
+
+    private static boolean runsCommand(JavaAccess<?> access) {
+        return calls(access, ContainerShell.class, "run");
+    }
+
+    private static boolean calls(JavaAccess<?> access, Class<?> port, String method) {
+        return access.getName().equals(method)
+                && access.getTargetOwner().isAssignableTo(port)
+                && !isTransport(access.getOriginOwner());
+    }
+
+    /// Who keeps, takes or uses one of the interfaces with which a pod can be changed.
+    private static Stream<JavaClass> usersOfPodTools(JavaClasses classes) {
+        return classes.stream()
+                .filter(type -> !isTransport(type) && !type.getPackageName().equals(HostPort.class.getPackageName()))
+                .filter(type -> Stream.concat(
+                                type.getMembers().stream().flatMap(member -> member.getAllInvolvedRawTypes().stream()),
+                                type.getCodeUnitAccessesFromSelf().stream()
+                                        .flatMap(access -> Stream.concat(
+                                                Stream.of(access.getTargetOwner(), access.getTarget().getRawReturnType()),
+                                                access.getTarget().getRawParameterTypes().stream())))
+                        .anyMatch(PermitRulesTest::isPodTool));
+    }
+
+    private static boolean isPodTool(JavaClass type) {
+        return Stream.of(KubernetesWriter.class, ContainerShell.class, VolumeScripts.class)
+                .anyMatch(type::isEquivalentTo);
+    }
+
+    private static boolean isTransport(JavaClass type) {
+        return type.getPackageName().startsWith(KubernetesWriter.class.getPackageName());
     }
 
     @Test
     void only_the_runner_of_actions_and_its_two_builders_name_a_script_that_changes_a_host() {
-        var changing = Stream.of(HostScript.values())
-                .filter(HostScript::changesHost)
-                .map(HostScript::name)
-                .toList();
-
         // ScriptCommand joins the two fragments to an action.
-        assertThat(originsOf(
-                        all,
-                        access -> access.getTargetOwner().isEquivalentTo(HostScript.class)
-                                && changing.contains(access.getName())))
+        assertThat(namesOf(originsOf(all, PermitRulesTest::namesChangingScript)))
                 .containsExactly(
                         "CertificateScript", "HostActionRunner", "HostScript", "ScriptCommand", "WalCommitBuilder");
     }
 
     @Test
-    void the_list_for_reviewers_has_the_right_sizes() throws IOException {
-        var rows = Pattern.compile("(?m)^\\| [^|]+\\? \\| (`.+`) \\| ([0-9,]+) \\|$")
-                .matcher(Tree.text(Tree.root().resolve("docs/operating/security.md")))
-                .results()
+    void the_list_for_reviewers_has_every_class_that_these_rules_trust() {
+        var names = readListForReviewers().stream()
+                .flatMap(row -> namesIn(row).stream())
                 .toList();
+        var callers = Stream.<Predicate<JavaAccess<?>>>of(
+                        PermitRulesTest::acts,
+                        PermitRulesTest::takesPermit,
+                        PermitRulesTest::reachesChangingCode,
+                        PermitRulesTest::namesChangingScript)
+                .flatMap(rule -> originsOf(all, rule));
+        var others = all.stream().filter(type -> isTransport(type) || CHANGING_CODE.contains(type.getSimpleName()));
+
+        var files = Stream.of(callers, usersOfPodTools(all), others)
+                .flatMap(types -> types)
+                .map(type -> Path.of(type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java"));
+        assertThat(files.distinct().filter(file -> !isListed(file, names))).isEmpty();
+    }
+
+    @Test
+    void the_list_for_reviewers_has_the_right_sizes() throws IOException {
+        var rows = readListForReviewers();
         var files = new ArrayList<Path>();
         for (var module : Tree.modulesWithMainCode()) {
             try (var found = Files.walk(module.resolve("src/main"))) {
@@ -176,11 +263,8 @@ final class PermitRulesTest {
         }
 
         assertThat(rows).isNotEmpty().allSatisfy(row -> {
-            var names = List.of(row.group(1).replace("`", "").split(", ", -1));
             var lines = files.stream()
-                    .filter(file -> names.stream()
-                            .anyMatch(name -> file.endsWith(name)
-                                    || file.resolveSibling("").endsWith(name)))
+                    .filter(file -> isListed(file, namesIn(row)))
                     .mapToLong(file -> Tree.text(file).lines().count())
                     .sum();
             assertThat(lines)
@@ -189,13 +273,46 @@ final class PermitRulesTest {
         });
     }
 
-    /// A port that wraps another one may pass an action on, but only from a method that acts.
+    private static List<MatchResult> readListForReviewers() {
+        return Pattern.compile("(?m)^\\| [^|]+\\? \\| (`.+`) \\| ([0-9,]+) \\|$")
+                .matcher(Tree.text(Tree.root().resolve("docs/operating/security.md")))
+                .results()
+                .toList();
+    }
+
+    private static List<String> namesIn(MatchResult row) {
+        return List.of(row.group(1).replace("`", "").split(", ", -1));
+    }
+
+    private static boolean isListed(Path file, List<String> names) {
+        return names.stream()
+                .anyMatch(name -> file.endsWith(name) || file.resolveSibling("").endsWith(name));
+    }
+
     private static Set<String> callersOfActingMethods(JavaClasses classes) {
-        return originsOf(
-                classes,
-                access -> isActingPort(access.getTargetOwner())
-                        && ACTING_METHODS.contains(access.getName())
-                        && !passesOn(access));
+        return namesOf(originsOf(classes, PermitRulesTest::acts));
+    }
+
+    /// A port that wraps another one may pass an action on, but only from a method that acts.
+    private static boolean acts(JavaAccess<?> access) {
+        return isActingPort(access.getTargetOwner()) && ACTING_METHODS.contains(access.getName()) && !passesOn(access);
+    }
+
+    private static boolean takesPermit(JavaAccess<?> access) {
+        return access.getTargetOwner().isEquivalentTo(ApprovalDecision.Permitted.class)
+                && access.getName().equals("permit");
+    }
+
+    private static boolean reachesChangingCode(JavaAccess<?> access) {
+        var target = access.getTargetOwner();
+        return CHANGING_CODE.contains(target.getSimpleName())
+                && !access.getOriginOwner().getName().startsWith(target.getName());
+    }
+
+    private static boolean namesChangingScript(JavaAccess<?> access) {
+        return access.getTargetOwner().isEquivalentTo(HostScript.class)
+                && Stream.of(HostScript.values())
+                        .anyMatch(script -> script.changesHost() && script.name().equals(access.getName()));
     }
 
     /// A simulated etcd and etcd 2 treat a snapshot as a call.
@@ -208,8 +325,8 @@ final class PermitRulesTest {
         return type.isAssignableTo(EtcdPort.class) || type.isAssignableTo(HostPort.class);
     }
 
-    private static Set<String> originsOf(JavaClasses classes, Predicate<JavaAccess<?>> isWanted) {
-        return namesOf(accesses(classes).filter(isWanted).map(JavaAccess::getOriginOwner));
+    private static Stream<JavaClass> originsOf(JavaClasses classes, Predicate<JavaAccess<?>> isWanted) {
+        return accesses(classes).filter(isWanted).map(JavaAccess::getOriginOwner);
     }
 
     private static Stream<JavaAccess<?>> accesses(JavaClasses classes) {
@@ -231,6 +348,30 @@ final class PermitRulesTest {
             return hosts::execute;
         }
     }
+
+    record CastingToWriter(KubernetesReader api) {
+        Object open() {
+            return ((KubernetesWriter) api).shell("store", "etcd-0", "etcd");
+        }
+
+        void delete() throws KubernetesException {
+            ((KubernetesWriter) api).delete("/", "", false, false, Duration.ZERO);
+        }
+    }
+
+    record Running(ContainerShell shell) {
+        ContainerShell observe() {
+            return shell::run;
+        }
+    }
+
+    record SettingAside(RepairAccess access) {
+        Object observe(ContainerShell shell, Action.SetAside action) {
+            return access.scripts().setAside(shell, action, Duration.ZERO);
+        }
+    }
+
+    record Keeping(Optional<ContainerShell> shell) {}
 
     interface Reading extends HostPort {
         default Object read(Action.OnHost action) {

@@ -22,7 +22,7 @@ final class PodHookReader {
     }
 
     /// Empty if the hook runs no file, or that was never read in this pod.
-    Optional<String> read(RepairAccess access, PodObject pod, Requests requests) {
+    Optional<String> read(PodInspector inspector, PodObject pod, Requests requests) {
         var template = pod.facts().template();
         var file = template.findHookFile().orElse(null);
         if (file == null) {
@@ -37,8 +37,7 @@ final class PodHookReader {
         if (isLasting || isRecent || !pod.facts().isRunning() || pod.facts().isNodeSilent()) {
             return known;
         }
-        var shell = access.writer().shell(pod.namespace(), pod.name(), template.container());
-        var text = access.scripts().readHook(shell, file, requests.timeLeft());
+        var text = inspector.readIn(pod, template.container(), requests).readHook(file);
         copies.put(pod.name(), new Copy(pod.uid(), clock.elapsed(), text));
         return text;
     }

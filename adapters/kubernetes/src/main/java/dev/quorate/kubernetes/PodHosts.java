@@ -17,9 +17,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -37,7 +35,10 @@ import java.util.stream.Collectors;
 /// The pods of a StatefulSet as hosts. Thread-safe.
 public final class PodHosts implements HostPort {
     private final KubernetesReader api;
+    /// Only for the methods that act. Those that read have `inspector`.
     private final Optional<RepairAccess> repairs;
+
+    private final Optional<PodInspector> inspector;
     private final StatefulSetName set;
     private final Clock clock;
     private final Redactor redaction;
@@ -59,11 +60,12 @@ public final class PodHosts implements HostPort {
             Redactor redaction) {
         this.api = api;
         this.repairs = repairs;
+        this.inspector = repairs.map(PodInspector::new);
         this.set = set;
         this.clock = clock;
         this.redaction = redaction;
         this.pods = new PodReader(set, container, context, clock, redaction);
-        this.observer = new PodObserver(pods, repairs, set.namespace(), clock);
+        this.observer = new PodObserver(pods, inspector, set.namespace(), clock);
     }
 
     /// Returns the name of the pod behind an endpoint, which is the first label of its host.
@@ -147,7 +149,7 @@ public final class PodHosts implements HostPort {
                 deadline,
                 WalResult.NotRead::new,
                 helper -> helper.pod().stopped()
-                        ? helper.scripts().readWal(helper.shell(), host, dataDirectory, helper.timeLeft())
+                        ? helper.reader().readWal(host, dataDirectory)
                         : new WalResult.NotRead("etcd may be running, because "
                                 + helper.pod().name() + " " + helper.pod().describeState()));
     }
@@ -155,48 +157,37 @@ public final class PodHosts implements HostPort {
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         return inHelper(
-                host,
-                deadline,
-                WalResult.NotRead::new,
-                helper -> helper.scripts().readWalInUse(helper.shell(), host, dataDirectory, helper.timeLeft()));
+                host, deadline, WalResult.NotRead::new, helper -> helper.reader().readWalInUse(host, dataDirectory));
     }
 
     @Override
     public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
         return inHelper(
-                host,
-                deadline,
-                _ -> Shared.UNKNOWN,
-                helper -> helper.scripts().hasWalEntry(helper.shell(), dataDirectory, entry, helper.timeLeft()));
+                host, deadline, _ -> Shared.UNKNOWN, helper -> helper.reader().hasWalEntry(dataDirectory, entry));
     }
 
     @Override
     public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return inHelper(
-                host,
-                deadline,
-                _ -> Optional.empty(),
-                helper -> helper.scripts().readSetAsideDatabase(helper.shell(), directory, helper.timeLeft()));
+                host, deadline, _ -> Optional.empty(), helper -> helper.reader().readSetAsideDatabase(directory));
     }
 
-    private record VolumeAccess(StatefulSetPod pod, VolumeScripts scripts, ContainerShell shell, Duration timeLeft) {}
+    private record VolumeAccess(StatefulSetPod pod, PodInspector.ContainerReader reader) {}
 
     /// `failed` gets a clause that says why no helper is at hand.
     private <T> T inHelper(
             Address host, Duration deadline, Function<String, T> failed, Function<VolumeAccess, T> read) {
         var name = nameOf(host);
         var noHelper = "I cannot read the files of " + name + ", because no helper container runs in it";
-        if (repairs.isEmpty()) {
+        if (inspector.isEmpty()) {
             return failed.apply(noHelper);
         }
-        var access = repairs.get();
         var requests = startRequests(deadline);
         try {
             var pod = pods.read(name, requests);
             return pod.findHelper(Optional.empty())
-                    .map(helper -> access.writer().shell(set.namespace(), name, helper))
-                    .map(shell -> read.apply(
-                            new VolumeAccess(pod.supervisor(), access.scriptsFor(pod), shell, requests.timeLeft())))
+                    .map(helper -> inspector.get().readIn(pod, helper, requests))
+                    .map(reader -> read.apply(new VolumeAccess(pod.supervisor(), reader)))
                     .orElseGet(() -> failed.apply(noHelper));
         } catch (KubernetesException e) {
             return failed.apply(e.why());
@@ -212,12 +203,12 @@ public final class PodHosts implements HostPort {
     @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
         var known = probes.stream().filter(PodProber::isKnown).distinct().toList();
-        if (repairs.isEmpty() || known.isEmpty()) {
+        if (inspector.isEmpty() || known.isEmpty()) {
             return Map.of();
         }
         var requests = startRequests(deadline);
         try {
-            return new PodProber(repairs.get(), pods.read(nameOf(host), requests), requests).probe(known);
+            return new PodProber(inspector.get(), pods.read(nameOf(host), requests), requests).probe(known);
         } catch (KubernetesException e) {
             return known.stream().collect(Collectors.toMap(probe -> probe, _ -> new Probe.Result.Unreached(e.why())));
         }

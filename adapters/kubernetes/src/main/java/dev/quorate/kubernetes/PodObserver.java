@@ -25,15 +25,15 @@ final class PodObserver {
     private static final Pattern VERSION_TAG = Pattern.compile("[^@]*:v?([23]\\.\\d++\\.\\d++)[^/:@]*+(?:@.*)?");
 
     private final PodReader pods;
-    private final Optional<RepairAccess> repairs;
+    private final Optional<PodInspector> inspector;
     private final String namespace;
     private final SharedRequests<Boolean> reviews;
     private final PodHookReader hooks;
     private final Map<String, Boolean> mayPatch = new ConcurrentHashMap<>();
 
-    PodObserver(PodReader pods, Optional<RepairAccess> repairs, String namespace, Clock clock) {
+    PodObserver(PodReader pods, Optional<PodInspector> inspector, String namespace, Clock clock) {
         this.pods = pods;
-        this.repairs = repairs;
+        this.inspector = inspector;
         this.namespace = namespace;
         this.reviews = new SharedRequests<>(clock, RIGHT_SHARE_TIME);
         this.hooks = new PodHookReader(clock);
@@ -41,24 +41,24 @@ final class PodObserver {
 
     HostView.Facts observe(String name, Optional<HostFocus> focus, Requests requests) throws KubernetesException {
         var right = new Right(namespace, "patch", "pods", "", name);
-        var review = repairs.map(access -> reviews.share(
-                name, () -> requests.startCall(left -> access.writer().isAllowed(right, left))));
+        var review = inspector.map(access -> reviews.share(
+                name, () -> requests.startCall(left -> access.isAllowed(right, left))));
         var pod = pods.read(name, requests);
-        var look = repairs.flatMap(access -> lookAtVolume(access, pod, focus, requests));
+        var look = inspector.flatMap(access -> lookAtVolume(access, pod, focus, requests));
         var isAllowed =
                 review.filter(answer -> awaitReview(name, answer, requests)).isPresent();
         var unread = new ArrayList<>(pod.facts().unread());
         if (look.orElse(null) instanceof VolumeScripts.NotSeen(var why)) {
             unread.add("the volume of " + name + " cannot be read: " + why);
         }
-        var allowed = isAllowed ? repairs : Optional.<RepairAccess>empty();
+        var allowed = isAllowed ? inspector : Optional.<PodInspector>empty();
         var read = pod.facts().repair();
         var repair = new PodRepairFacts(
-                allowed.map(RepairAccess::helperImage),
+                allowed.map(PodInspector::helperImage),
                 read.usualImage(),
                 read.isHoldSeen(),
                 read.containers(),
-                repairs.map(RepairAccess::helperImage).orElse(read.shellImage()),
+                inspector.map(PodInspector::helperImage).orElse(read.shellImage()),
                 allowed.flatMap(access -> hooks.read(access, pod, requests)));
         var facts = pod.facts().with(repair, unread);
         return toFacts(facts, look.filter(VolumeScripts.Seen.class::isInstance).map(VolumeScripts.Seen.class::cast));
@@ -76,7 +76,7 @@ final class PodObserver {
     }
 
     private Optional<VolumeScripts.Look> lookAtVolume(
-            RepairAccess access, PodObject pod, Optional<HostFocus> focus, Requests requests) {
+            PodInspector access, PodObject pod, Optional<HostFocus> focus, Requests requests) {
         var directory = focus.map(HostFocus::dataDirectory)
                 .or(() -> pod.facts()
                         .template()
@@ -84,8 +84,7 @@ final class PodObserver {
                         .filter(_ -> pod.supervisor().fenced())
                         .map(path -> path.replaceFirst("/+$", "")));
         return directory.flatMap(path -> pod.findHelper(focus.map(HostFocus::unit))
-                .map(helper -> access.scriptsFor(pod)
-                        .look(access.writer().shell(namespace, pod.name(), helper), path, requests.timeLeft())));
+                .map(helper -> access.readIn(pod, helper, requests).look(path)));
     }
 
     private static HostView.Facts toFacts(PodFacts pod, Optional<VolumeScripts.Seen> volume) {

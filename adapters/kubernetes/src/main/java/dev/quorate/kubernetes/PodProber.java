@@ -18,13 +18,13 @@ import java.util.concurrent.Future;
 final class PodProber {
     private static final Result MET = new Result.Met();
 
-    private final RepairAccess access;
+    private final PodInspector inspector;
     private final PodObject pod;
     private final Requests requests;
     private final Map<Right, Future<Boolean>> reviews = new ConcurrentHashMap<>();
 
-    PodProber(RepairAccess access, PodObject pod, Requests requests) {
-        this.access = access;
+    PodProber(PodInspector inspector, PodObject pod, Requests requests) {
+        this.inspector = inspector;
         this.pod = pod;
         this.requests = requests;
     }
@@ -54,8 +54,7 @@ final class PodProber {
     private Map<Probe, Result> probeVolume(List<Probe> probes) {
         return pod.findHelper(Optional.empty())
                 .filter(_ -> !probes.isEmpty() && pod.supervisor().fenced())
-                .map(helper -> access.writer().shell(pod.namespace(), pod.name(), helper))
-                .map(shell -> access.scriptsFor(pod).probe(shell, probes, requests.timeLeft()))
+                .map(helper -> inspector.readIn(pod, helper, requests).probe(probes))
                 .orElse(Map.of());
     }
 
@@ -64,7 +63,7 @@ final class PodProber {
             return Optional.of(reviewRights(action));
         }
         if (probe instanceof Probe.Admission(var action) && !pod.uid().isEmpty()) {
-            PodChanger.dryRun(access.writer(), action, pod, requests);
+            inspector.dryRun(action, pod, requests);
             return Optional.of(MET);
         }
         if (probe instanceof Probe.RetainedVolume(_, var volume)) {
@@ -96,7 +95,7 @@ final class PodProber {
         var rights = listRights(action);
         var answers = rights.stream()
                 .map(right -> reviews.computeIfAbsent(
-                        right, _ -> requests.startCall(left -> access.writer().isAllowed(right, left))))
+                        right, _ -> requests.startCall(left -> inspector.isAllowed(right, left))))
                 .toList();
         var missing = new ArrayList<String>();
         for (var at = 0; at < rights.size(); at++) {

@@ -85,7 +85,7 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
     }
 
     /// A member whose message to a peer's former IP address has failed late may go on taking that peer for
-    /// disconnected, and then refuses every add. Each member judges by its own connections, so the others are asked too.
+    /// disconnected, and then refuses every add. Each member judges by its own connections, so all are asked.
     private static List<Url> chooseFallbacks(
             Action.OnCluster action, Plan plan, ClusterState seen, ClusterHealth.Clear health) {
         var mayBeMistaken = action instanceof Action.AddLearner(var url)
