@@ -2,15 +2,22 @@ package dev.quorate.chat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +69,29 @@ final class ConsoleChatTest {
             try (var late = fixture.rawClient().in("ops")) {
                 assertThat(late.textsUpTo("end").toString()).doesNotContain("secret");
             }
+        }
+    }
+
+    @Test
+    void a_log_line_of_a_pod_keeps_its_host_and_gets_the_own_name_of_the_pod() throws Exception {
+        var pod = new Address("etcd-1.etcd.store.svc.cluster.local");
+        var like = Samples.card(RunState.RUNNING).card();
+        var plan = PodNames.of(Stream.of(pod)).addTo(like.plan());
+        var request = new Request(plan, like.request().rule(), Samples.AT, Samples.AT);
+        var card = new Card(
+                like.run(), request, like.state(), like.mark(), 0, List.of(), "", Samples.AT, Duration.ZERO, like.via());
+        fixture.on("status", (chat, place) -> {
+            chat.showNotice(place, new Notice.CardShown(card));
+            chat.showNotice(place, new Notice.HostLines(like.run(), "plan", like.mark(), pod, "etcd", List.of("ready")));
+        });
+        try (var rawClient = fixture.rawClient().in("ops")) {
+            rawClient.send("{\"say\":\"status\"}");
+            assertThat(rawClient.next().has("heard")).isTrue();
+            assertThat(rawClient.next().path("kind").asText()).isEqualTo("plan");
+
+            var line = rawClient.next();
+            assertThat(line.path("host").asText()).isEqualTo(pod.value());
+            assertThat(line.path("pod").asText()).isEqualTo("etcd-1");
         }
     }
 
