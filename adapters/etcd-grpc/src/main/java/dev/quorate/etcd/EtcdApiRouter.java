@@ -40,6 +40,9 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     /// always found it already.
     private static final int DETECTION_DIVISOR = 4;
 
+    /// With less, connections through a costly tunnel are given up half open, and opened again for the second try.
+    private static final Duration MIN_COSTLY_VITALS_TIME = Duration.ofSeconds(2);
+
     private final GrpcEtcd grpc;
     private final HttpEtcd http;
     private final Optional<SshTunnelPort> tunnel;
@@ -155,7 +158,9 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return grpc.readVitals(endpoint, parts, NetworkDeadline.of(deadline));
+        var isCostly = tunnel.filter(SshTunnelPort::isCostlyToOpen).isPresent();
+        var within = isCostly && deadline.compareTo(MIN_COSTLY_VITALS_TIME) < 0 ? MIN_COSTLY_VITALS_TIME : deadline;
+        return grpc.readVitals(endpoint, parts, NetworkDeadline.of(within));
     }
 
     @Override
