@@ -113,15 +113,15 @@ public final class AuthTokens {
 
     /// Does the same with a stub of etcd's maintenance API.
     public <T> T callMaintenance(Url endpoint, Duration within, Function<MaintenanceBlockingStub, T> calls) {
-        return callMember(endpoint, within, withMaintenanceStub(calls));
+        return callMember(endpoint, within, withStub(calls));
     }
 
     /// Does the same over a connection of its own, for a call that changes something or streams a snapshot.
     public <T> T callMaintenanceAlone(Url endpoint, Duration within, Function<MaintenanceBlockingStub, T> calls) {
-        return callOn(dialer.leaseAlone(endpoint, within), endpoint, within, withMaintenanceStub(calls));
+        return callOn(dialer.leaseAlone(endpoint, within), endpoint, within, withStub(calls));
     }
 
-    private static <T> BiFunction<Channel, Deadline, T> withMaintenanceStub(Function<MaintenanceBlockingStub, T> calls) {
+    private static <T> BiFunction<Channel, Deadline, T> withStub(Function<MaintenanceBlockingStub, T> calls) {
         return (channel, deadline) ->
                 calls.apply(MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline));
     }
