@@ -84,8 +84,11 @@ public record PodObstacles(ObservedPod pod) {
             return beforeAskingAgain(
                     sentence,
                     pod.kubectl(
-                            "Add `get` on that ConfigMap to my Role, as `quorate init` now does:",
-                            "edit role quorate-" + pod.set().name().name()));
+                            "Add `get` on that ConfigMap to my Role:",
+                            "patch role quorate-" + pod.set().name().name() + " --type=json -p '[{\"op\":\"add\","
+                                    + "\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"],"
+                                    + "\"verbs\":[\"get\"],\"resourceNames\":[\""
+                                    + String.join("\",\"", pod.facts().unreadConfigMaps()) + "\"]}}]'"));
         }
         return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, sentence, Remedy.of(List.of()));
     }
