@@ -211,7 +211,9 @@ final class PermitRulesTest {
                                 type.getMembers().stream().flatMap(member -> member.getAllInvolvedRawTypes().stream()),
                                 type.getCodeUnitAccessesFromSelf().stream()
                                         .flatMap(access -> Stream.concat(
-                                                Stream.of(access.getTargetOwner(), access.getTarget().getRawReturnType()),
+                                                Stream.of(
+                                                        access.getTargetOwner(),
+                                                        access.getTarget().getRawReturnType()),
                                                 access.getTarget().getRawParameterTypes().stream())))
                         .anyMatch(PermitRulesTest::isPodTool));
     }
@@ -312,7 +314,8 @@ final class PermitRulesTest {
     private static boolean namesChangingScript(JavaAccess<?> access) {
         return access.getTargetOwner().isEquivalentTo(HostScript.class)
                 && Stream.of(HostScript.values())
-                        .anyMatch(script -> script.changesHost() && script.name().equals(access.getName()));
+                        .anyMatch(
+                                script -> script.changesHost() && script.name().equals(access.getName()));
     }
 
     /// A simulated etcd and etcd 2 treat a snapshot as a call.

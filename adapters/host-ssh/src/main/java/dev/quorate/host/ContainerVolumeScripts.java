@@ -58,7 +58,8 @@ public record ContainerVolumeScripts(Redactor redaction, String walDirectory) im
 
     @Override
     public Look look(ContainerShell shell, String dataDirectory, Duration deadline) {
-        if (!ScriptArguments.isPath(dataDirectory) || !(walDirectory.isEmpty() || ScriptArguments.isPath(walDirectory))) {
+        if (!ScriptArguments.isPath(dataDirectory)
+                || !(walDirectory.isEmpty() || ScriptArguments.isPath(walDirectory))) {
             return new NotSeen("the path of the data directory contains characters that I do not allow in a command");
         }
         var command = ScriptCommand.of(HostScript.LOOK_AT_VOLUME, dataDirectory).withWalDirectory(walDirectory);
@@ -117,6 +118,7 @@ public record ContainerVolumeScripts(Redactor redaction, String walDirectory) im
     }
 
     private WalReader walReader(ContainerShell shell, String dataDirectory, Duration deadline) {
-        return new WalReader(redaction, new ContainerScriptRunner(shell), dataDirectory, walDirectory, Deadline.after(deadline));
+        return new WalReader(
+                redaction, new ContainerScriptRunner(shell), dataDirectory, walDirectory, Deadline.after(deadline));
     }
 }

@@ -180,13 +180,23 @@ final class ContainerVolumeScriptsTest {
         var shell = LocalContainerShell.owning(volume, tools);
         var apart = scripts.withWalDirectory(wal.toString());
 
-        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE)).data().wal()).isPresent();
-        assertThat(((WalResult.Read) apart.readWal(shell, POD, path, DEADLINE)).end().index()).isEqualTo(index);
+        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE))
+                        .data()
+                        .wal())
+                .isPresent();
+        assertThat(((WalResult.Read) apart.readWal(shell, POD, path, DEADLINE))
+                        .end()
+                        .index())
+                .isEqualTo(index);
 
         // The log alone is still the member's data.
         Files.move(data.resolve("member"), volume.resolve("gone"));
-        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE)).data().hasMember()).isTrue();
-        assertThat(apart.setAside(shell, new Action.SetAside(POD, path, "old"), DEADLINE)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(((VolumeScripts.Seen) apart.look(shell, path, DEADLINE))
+                        .data()
+                        .hasMember())
+                .isTrue();
+        assertThat(apart.setAside(shell, new Action.SetAside(POD, path, "old"), DEADLINE))
+                .isInstanceOf(CallOutcome.Done.class);
         assertThat(wal).doesNotExist();
         assertThat(data.resolve("wal.old")).isNotEmptyDirectory();
     }

@@ -32,8 +32,8 @@ final class PodHookReader {
                 .filter(copy -> copy.podUid().equals(pod.uid()));
         var known = last.flatMap(Copy::text);
         var isLasting = known.isPresent() && template.findMountPath(file).isEmpty();
-        var isRecent = last.isPresent()
-                && clock.elapsed().minus(last.get().read()).compareTo(MAX_AGE) < 0;
+        var isRecent =
+                last.isPresent() && clock.elapsed().minus(last.get().read()).compareTo(MAX_AGE) < 0;
         if (isLasting || isRecent || !pod.facts().isRunning() || pod.facts().isNodeSilent()) {
             return known;
         }

@@ -157,7 +157,10 @@ public final class PodHosts implements HostPort {
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         return inHelper(
-                host, deadline, WalResult.NotRead::new, helper -> helper.reader().readWalInUse(host, dataDirectory));
+                host,
+                deadline,
+                WalResult.NotRead::new,
+                helper -> helper.reader().readWalInUse(host, dataDirectory));
     }
 
     @Override

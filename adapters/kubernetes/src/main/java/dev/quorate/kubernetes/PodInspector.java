@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Probe;
-import dev.quorate.core.plan.Probe.Result;
 import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.port.WalResult;

@@ -41,8 +41,8 @@ final class PodObserver {
 
     HostView.Facts observe(String name, Optional<HostFocus> focus, Requests requests) throws KubernetesException {
         var right = new Right(namespace, "patch", "pods", "", name);
-        var review = inspector.map(access -> reviews.share(
-                name, () -> requests.startCall(left -> access.isAllowed(right, left))));
+        var review = inspector.map(access ->
+                reviews.share(name, () -> requests.startCall(left -> access.isAllowed(right, left))));
         var pod = pods.read(name, requests);
         var look = inspector.flatMap(access -> lookAtVolume(access, pod, focus, requests));
         var isAllowed =

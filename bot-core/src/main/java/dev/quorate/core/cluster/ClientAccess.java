@@ -97,7 +97,8 @@ public record ClientAccess(ClusterState seen) {
     public boolean hasNoReadyPod() {
         return !seen.hosts().isEmpty()
                 && seen.hosts().stream()
-                        .allMatch(host -> host.pod().filter(pod -> !pod.isReady()).isPresent());
+                        .allMatch(
+                                host -> host.pod().filter(pod -> !pod.isReady()).isPresent());
     }
 
     /// Whether most ports show an expired certificate or none, which no client accepts, whatever the bot's own

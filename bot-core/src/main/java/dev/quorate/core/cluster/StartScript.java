@@ -26,7 +26,9 @@ public record StartScript(PodFacts pod, List<LogLine> log) {
 
     /// Whether the etcd that runs now is the one that stays.
     public boolean hasHandedOver() {
-        return findRunStart().filter(since -> hasHandedOver(listLines(since, Instant.MAX))).isPresent();
+        return findRunStart()
+                .filter(since -> hasHandedOver(listLines(since, Instant.MAX)))
+                .isPresent();
     }
 
     /// Returns the last line of a script that has then fallen silent, in this run of the container or in the last.
@@ -47,7 +49,8 @@ public record StartScript(PodFacts pod, List<LogLine> log) {
         if (lines.isEmpty() || hasHandedOver(lines)) {
             return Optional.empty();
         }
-        return Optional.of(lines.getLast()).filter(last -> last.at().plus(LONGEST_SILENCE).isBefore(until));
+        return Optional.of(lines.getLast())
+                .filter(last -> last.at().plus(LONGEST_SILENCE).isBefore(until));
     }
 
     /// With `BITNAMI_DEBUG` the script shows what its own starts of etcd log. etcd soon pushes the script's lines out

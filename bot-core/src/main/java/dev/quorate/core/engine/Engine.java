@@ -129,7 +129,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var store = parts.store();
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
-        var inventories = parts.clusters().stream().map(cluster -> cluster.reader().inventory());
+        var inventories =
+                parts.clusters().stream().map(cluster -> cluster.reader().inventory());
         notifier = new Notifier(store.outbox(), clock, Inventory.podNamesOf(inventories));
         endpointChooser = EndpointChooser.forClusters(
                 parts.clusters().stream().map(ClusterPorts::reader).toList());

@@ -102,7 +102,8 @@ public record PhaseRows(Card card) {
                 .distinct()
                 .toList();
         return hosts.size() == 1
-                && plan.title().contains(PodNames.of(plan).shorten(hosts.getFirst().value()));
+                && plan.title()
+                        .contains(PodNames.of(plan).shorten(hosts.getFirst().value()));
     }
 
     /// Whether the step is marked as having no way back.

@@ -160,7 +160,8 @@ public sealed interface PodCheck extends Check {
                     seen,
                     facts -> new StartScript(facts, seen.exam().log(pod.host())).hasHandedOver()
                             ? Verdict.holds(words())
-                            : Verdict.not("the log of " + pod.name() + " does not show that its start script has ended"));
+                            : Verdict.not(
+                                    "the log of " + pod.name() + " does not show that its start script has ended"));
         }
     }
 

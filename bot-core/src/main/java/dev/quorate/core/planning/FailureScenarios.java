@@ -51,7 +51,10 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 real.containers(),
                 real.shellImage(),
                 Optional.of(""));
-        return with(host, new HostView.Pod(pod.with(repair, pod.unread())), host.facts().data());
+        return with(
+                host,
+                new HostView.Pod(pod.with(repair, pod.unread())),
+                host.facts().data());
     }
 
     /// All members are down, and only this one has its data.
@@ -138,7 +141,8 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         return with(host, stopped, host.data().map(data));
     }
 
-    private static HostView.Reached with(HostView.Reached host, HostView.Owner owner, Optional<HostView.DataDirectory> data) {
+    private static HostView.Reached with(
+            HostView.Reached host, HostView.Owner owner, Optional<HostView.DataDirectory> data) {
         var real = host.facts();
         var facts = new HostView.Facts(
                 real.machineId(),

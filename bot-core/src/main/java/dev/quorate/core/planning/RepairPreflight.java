@@ -104,7 +104,8 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         var scenarios = KubernetesAccessDetector.isStatefulSet(seen)
                 ? listPodScenarios(new FailureScenarios(new FailureScenarios(seen, health).withRepairRole(), health))
                 : listScenarios(new FailureScenarios(seen, health));
-        return new Checked(health, checkScenarios(cluster, scenarios, ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)));
+        return new Checked(
+                health, checkScenarios(cluster, scenarios, ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)));
     }
 
     /// The obstacles in a StatefulSet are the same with and without the Role for repairs, so the plans suppose it.
@@ -141,7 +142,8 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     }
 
     /// Without `hasRights`, the needs of a plan cannot be tried.
-    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, boolean hasRights) throws InterruptedException {
+    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, boolean hasRights)
+            throws InterruptedException {
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -174,10 +176,13 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     private static List<Readiness.Obstacle> listObstacles(Scenario scenario, Refusal refusal) {
         var inPods = ObservedPod.all(scenario.state())
                 .filter(pod -> pod.leaveToOperator().isEmpty())
-                .filter(pod -> scenario.member().stream().allMatch(member -> member.isAt(pod.host().address())))
+                .filter(pod -> scenario.member().stream()
+                        .allMatch(member -> member.isAt(pod.host().address())))
                 .map(PodObstacles::new)
-                .flatMap(pod -> (scenario.repair() == Repair.REPLACE ? pod.listForJoin() : pod.listForRestart()).stream())
-                .map(one -> new Readiness.Obstacle(one.why(), Remedy.of(one.remedy().cures()).textWithBlocks()))
+                .flatMap(pod ->
+                        (scenario.repair() == Repair.REPLACE ? pod.listForJoin() : pod.listForRestart()).stream())
+                .map(one -> new Readiness.Obstacle(
+                        one.why(), Remedy.of(one.remedy().cures()).textWithBlocks()))
                 .toList();
         return inPods.isEmpty()
                 ? List.of(new Readiness.Obstacle(refusal.why(), refusal.remedy().inOneLine()))
@@ -190,7 +195,10 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 .map(member ->
                         Map.<String, Ask.Argument>of("X", new Ask.ForMember(toTarget(scenario.repair(), member))))
                 .orElse(scenario.repair() == Repair.RESTORE ? Map.of("SNAPSHOT", new Ask.ForName("latest")) : Map.of());
-        var runbook = runbooks.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+        var runbook = runbooks.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
         var ask = new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody");
         var planned = StatefulSetGuard.planOrRefuse(runbook, ask, scenario.state());
         return planned instanceof Plan plan

@@ -86,7 +86,8 @@ public final class StatusHeadline {
             return " is down for clients of its Service, because no pod is ready. It has a quorum"
                     + (clear.alarms().isEmpty()
                             ? ": "
-                            : ", but writes are refused (alarm " + clear.alarms().getFirst().kind() + "): ")
+                            : ", but writes are refused (alarm "
+                                    + clear.alarms().getFirst().kind() + "): ")
                     + count;
         }
         if (!clear.alarms().isEmpty()) {

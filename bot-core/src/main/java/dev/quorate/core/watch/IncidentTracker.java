@@ -106,6 +106,7 @@ record IncidentTracker(
 
     Optional<Incident> closeIncident(IncidentTopic topic, Instant since, String state) {
         return findOpen(topic)
-                .flatMap(incident -> recorder.addEvent(incident.id(), new IncidentEvent.Closed(since, podNames.shorten(state))));
+                .flatMap(incident ->
+                        recorder.addEvent(incident.id(), new IncidentEvent.Closed(since, podNames.shorten(state))));
     }
 }

@@ -21,7 +21,8 @@ final class StartScriptTest {
     void the_script_has_ended_when_it_says_so_or_etcd_logs() {
         assertThat(script(false, SCRIPT).hasHandedOver()).isFalse();
         assertThat(script(false, SCRIPT, ETCDCTL).hasHandedOver()).isFalse();
-        assertThat(script(false, "etcd INFO ==> ** Starting etcd setup **").hasHandedOver()).isFalse();
+        assertThat(script(false, "etcd INFO ==> ** Starting etcd setup **").hasHandedOver())
+                .isFalse();
         assertThat(script(false, SCRIPT, HANDOVER).hasHandedOver()).isTrue();
         assertThat(script(false, SCRIPT, ETCD).hasHandedOver()).isTrue();
     }
@@ -37,7 +38,8 @@ final class StartScriptTest {
     void the_lines_of_the_run_before_do_not_count() {
         var old = new LogLine(START.minusSeconds(5), ETCD);
 
-        assertThat(new StartScript(script(false).pod(), List.of(old)).hasHandedOver()).isFalse();
+        assertThat(new StartScript(script(false).pod(), List.of(old)).hasHandedOver())
+                .isFalse();
     }
 
     private static StartScript script(boolean isVerbose, String... lines) {
@@ -50,8 +52,15 @@ final class StartScriptTest {
                 Optional.empty(),
                 List.of(),
                 Optional.empty());
-        var like = ((HostView.Pod) ScenePod.of("uid", "etcd", new PodFacts.Running(START), PodRepairFacts.NONE).orElseThrow()).facts();
-        var pod = new PodFacts(like.name(), like.ordinal(), like.set(), template, like.status(), like.claim(), List.of(), List.of());
-        return new StartScript(pod, Stream.of(lines).map(line -> new LogLine(START.plusSeconds(1), line)).toList());
+        var like = ((HostView.Pod) ScenePod.of("uid", "etcd", new PodFacts.Running(START), PodRepairFacts.NONE)
+                        .orElseThrow())
+                .facts();
+        var pod = new PodFacts(
+                like.name(), like.ordinal(), like.set(), template, like.status(), like.claim(), List.of(), List.of());
+        return new StartScript(
+                pod,
+                Stream.of(lines)
+                        .map(line -> new LogLine(START.plusSeconds(1), line))
+                        .toList());
     }
 }

@@ -24,7 +24,8 @@ final class InboxTrackerTest {
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final MemoryInbox inbox = new MemoryInbox();
-    private final InboxTracker deliveries = new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, PodNames.NONE), clock);
+    private final InboxTracker deliveries =
+            new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, PodNames.NONE), clock);
 
     /// If it were handled twice, the stop could halt a run that somebody has since resumed.
     @Test

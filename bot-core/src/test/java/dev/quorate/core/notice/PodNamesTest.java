@@ -20,13 +20,13 @@ class PodNamesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            POD is down, and so is POD.;              etcd-1 is down, and so is etcd-1.
-            Ask `replace members POD,POD`.;           Ask `replace members etcd-1,etcd-1`.
-            Say `quiet member POD 1h`.;               Say `quiet member etcd-1 1h`.
-            POD:12379 (POD);                          etcd-1:12379 (etcd-1)
-            etcd-12.etcd.store.svc.cluster.local;     etcd-12
-            etcd-2.etcd and etcd-2.etcd.store.svc;    etcd-2 and etcd-2
-            """)
+        POD is down, and so is POD.;              etcd-1 is down, and so is etcd-1.
+        Ask `replace members POD,POD`.;           Ask `replace members etcd-1,etcd-1`.
+        Say `quiet member POD 1h`.;               Say `quiet member etcd-1 1h`.
+        POD:12379 (POD);                          etcd-1:12379 (etcd-1)
+        etcd-12.etcd.store.svc.cluster.local;     etcd-12
+        etcd-2.etcd and etcd-2.etcd.store.svc;    etcd-2 and etcd-2
+        """)
     void a_pod_gets_its_own_name(String text, String expected) {
         assertThat(names.shorten(text.replace("POD", POD))).isEqualTo(expected);
     }

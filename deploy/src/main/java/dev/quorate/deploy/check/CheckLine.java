@@ -89,7 +89,9 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
                 .put("kind", "finding")
                 .put("state", level.word())
                 .put("text", what)
-                .put("instead", Stream.concat(Stream.of(instead), block.stream()).collect(Collectors.joining("\n")));
+                .put(
+                        "instead",
+                        Stream.concat(Stream.of(instead), block.stream()).collect(Collectors.joining("\n")));
         return FindingsJson.add(json, causes);
     }
 }

@@ -27,7 +27,8 @@ record PodRepairLines(ClusterState seen) {
                     "run `quorate diagnose " + seen.name() + "`"));
         }
         if (pods.getFirst().leaveToOperator().isPresent()) {
-            return List.of(warn("I repair nothing, because an operator manages the pods", "read the operator's manual"));
+            return List.of(
+                    warn("I repair nothing, because an operator manages the pods", "read the operator's manual"));
         }
         var lines = new ArrayList<>(describeRights(pods));
         for (var repair : List.of(Repair.REPLACE, Repair.RESTART)) {
@@ -49,9 +50,13 @@ record PodRepairLines(ClusterState seen) {
     /// Says what a further right would add.
     private List<CheckLine> describeRights(List<ObservedPod> pods) {
         var lines = new ArrayList<CheckLine>();
-        var barred = pods.stream().filter(pod -> !pod.mayBeChanged()).map(ObservedPod::name).toList();
+        var barred = pods.stream()
+                .filter(pod -> !pod.mayBeChanged())
+                .map(ObservedPod::name)
+                .toList();
         if (barred.size() == pods.size()) {
-            lines.add(ok("repairs are not allowed, so I print kubectl commands that you run; to allow them, " + APPLY_ROLE));
+            lines.add(ok(
+                    "repairs are not allowed, so I print kubectl commands that you run; to allow them, " + APPLY_ROLE));
         } else if (!barred.isEmpty()) {
             lines.add(warn(
                     "repairs are allowed, but not for " + Amounts.list(barred),
@@ -67,7 +72,9 @@ record PodRepairLines(ClusterState seen) {
     }
 
     private Optional<CheckLine> describeIfPossible(Repair repair, List<ScenarioResult> all) {
-        var ready = all.stream().filter(one -> one.repair() == repair && one.readiness().isReady()).toList();
+        var ready = all.stream()
+                .filter(one -> one.repair() == repair && one.readiness().isReady())
+                .toList();
         if (ready.isEmpty()) {
             return Optional.empty();
         }
@@ -76,18 +83,23 @@ record PodRepairLines(ClusterState seen) {
             return Optional.of(ok(works));
         }
         var hasUnreadHook = ObservedPod.all(seen).anyMatch(pod -> new PreStopHook(pod).isUnread());
-        return Optional.of(ok(works + " with that Role" + (hasUnreadHook ? ", if the preStop hook removes no member. I can read the hook only with the Role" : "")));
+        return Optional.of(ok(works + " with that Role"
+                + (hasUnreadHook
+                        ? ", if the preStop hook removes no member. I can read the hook only with the Role"
+                        : "")));
     }
 
     /// An obstacle fails the check only if the bot has all rights, and so is meant to repair.
     private List<CheckLine> describeObstacles(List<ScenarioResult> all) {
         var level = hasRole() && listUnreadConfigMaps().isEmpty() ? CheckLine.Level.FAIL : CheckLine.Level.WARN;
         var cures = new LinkedHashMap<String, String>();
-        all.forEach(one -> one.readiness().obstacles().forEach(found -> cures.putIfAbsent(found.cause(), found.cure())));
+        all.forEach(
+                one -> one.readiness().obstacles().forEach(found -> cures.putIfAbsent(found.cause(), found.cure())));
         var lines = new ArrayList<CheckLine>();
         cures.forEach((cause, cure) -> {
             var blocked = all.stream()
-                    .filter(one -> one.readiness().obstacles().stream().anyMatch(found -> found.cause().equals(cause)))
+                    .filter(one -> one.readiness().obstacles().stream()
+                            .anyMatch(found -> found.cause().equals(cause)))
                     .map(one -> name(one.repair()))
                     .distinct()
                     .toList();
@@ -105,7 +117,9 @@ record PodRepairLines(ClusterState seen) {
         var both = "`recover cluster` and `restore cluster` ";
         return new PodRebuild(seen, List.of())
                 .findMisfit()
-                .map(why -> warn(both + "would not work, because " + why, "practice the disaster recovery in your chart's manual"))
+                .map(why -> warn(
+                        both + "would not work, because " + why,
+                        "practice the disaster recovery in your chart's manual"))
                 .orElseGet(() -> ok(both + "would print kubectl commands that you run"));
     }
 
@@ -114,7 +128,10 @@ record PodRepairLines(ClusterState seen) {
     }
 
     private List<String> listUnreadConfigMaps() {
-        return ObservedPod.all(seen).flatMap(pod -> pod.facts().unreadConfigMaps().stream()).distinct().toList();
+        return ObservedPod.all(seen)
+                .flatMap(pod -> pod.facts().unreadConfigMaps().stream())
+                .distinct()
+                .toList();
     }
 
     private static String name(Repair repair) {

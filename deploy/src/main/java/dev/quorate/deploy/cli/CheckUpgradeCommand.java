@@ -61,7 +61,8 @@ public record CheckUpgradeCommand(
             var names = cluster.inventory().podNames();
             var json = toCheckLines(connected, answer).stream()
                     .map(line -> line.withPodNames(names).toJson(now));
-            streams.print(given.wantsJson(), json.toList(), List.of(names.shorten(UpgradeCheckText.of(seen, to, answer))));
+            streams.print(
+                    given.wantsJson(), json.toList(), List.of(names.shorten(UpgradeCheckText.of(seen, to, answer))));
             exit = answer instanceof UpgradeVerdict.Ready || answer instanceof UpgradeVerdict.AlreadyUpgraded
                     ? exit
                     : ExitCode.BAD;

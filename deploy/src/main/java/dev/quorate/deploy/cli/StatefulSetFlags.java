@@ -27,8 +27,8 @@ final class StatefulSetFlags {
             "--tls-secret",
             "SECRET",
             "A Secret with ca.crt, tls.crt and tls.key. For other keys, write " + TlsSecret.WITH_CLIENT + ".");
-    static final Option<String> CA_SECRET = Option.text(
-            "--ca-secret", "SECRET", "Another Secret with ca.crt. For another key, write SECRET/KEY.");
+    static final Option<String> CA_SECRET =
+            Option.text("--ca-secret", "SECRET", "Another Secret with ca.crt. For another key, write SECRET/KEY.");
     static final Option<String> PASSWORD_SECRET =
             Option.text("--password-secret", "SECRET/KEY", "The password of --user, or of root, in a Secret.");
 

@@ -24,9 +24,7 @@ class PodNamesPageTest {
             pods.advance();
             stage.look("store");
             var visitor = stage.signedIn("alice", PageStage.OPS);
-            assertThat(visitor.get("/clusters/store").body())
-                    .contains("etcd-1")
-                    .doesNotContainPattern(LONG_NAME);
+            assertThat(visitor.get("/clusters/store").body()).contains("etcd-1").doesNotContainPattern(LONG_NAME);
 
             var run = stage.ask("store", "replace member etcd-1", "it is empty");
             var page = "/runs/" + run;

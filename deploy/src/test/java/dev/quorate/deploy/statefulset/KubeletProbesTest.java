@@ -53,10 +53,11 @@ final class KubeletProbesTest {
 
     @Test
     void knowsThatBitnamisHealthCheckNeedsAQuorum() {
-        var cluster = new RecordedCluster("liveness").editContainers(container -> container
-                .putObject("livenessProbe")
-                .withArray("/exec/command")
-                .add("/opt/bitnami/scripts/etcd/healthcheck.sh"));
+        var cluster = new RecordedCluster("liveness")
+                .editContainers(container -> container
+                        .putObject("livenessProbe")
+                        .withArray("/exec/command")
+                        .add("/opt/bitnami/scripts/etcd/healthcheck.sh"));
         cluster.etcd.silence(EndpointView.Silence.REFUSED, "etcd-2");
 
         assertThat(cluster.diagnose().causesIn(MIDDLE)).containsExactly(CONSEQUENCE);
@@ -69,7 +70,10 @@ final class KubeletProbesTest {
 
         var now = cluster.api.recordedAt().toString();
         for (var other : List.of("etcd-0", "etcd-2")) {
-            cluster.editPod(other, pod -> pod.withObject("/status/containerStatuses/0/state/running").put("startedAt", now));
+            cluster.editPod(
+                    other,
+                    pod -> pod.withObject("/status/containerStatuses/0/state/running")
+                            .put("startedAt", now));
         }
         assertThat(cluster.diagnose().causesIn(MIDDLE)).containsExactly(CONSEQUENCE);
     }
@@ -79,7 +83,10 @@ final class KubeletProbesTest {
         var cluster = probing("/health");
         cluster.api.replace(
                 "events",
-                cluster.api.read("events").replaceAll("(Liveness probe failed: ).*?headers\\)", "$1HTTP probe failed with statuscode: 503"));
+                cluster.api
+                        .read("events")
+                        .replaceAll(
+                                "(Liveness probe failed: ).*?headers\\)", "$1HTTP probe failed with statuscode: 503"));
 
         var answer = cluster.diagnose();
         assertThat(answer.finding(OWN_FAULT).meaning()).contains("did answer").doesNotContain(SLOW);
@@ -131,10 +138,12 @@ final class KubeletProbesTest {
 
     private static void failReadiness(RecordedCluster cluster, String... pods) {
         for (var name : pods) {
-            cluster.editPod(name, pod -> pod.at("/status/conditions")
-                    .valueStream()
-                    .filter(condition -> condition.path("type").asText().matches("(Containers)?Ready"))
-                    .forEach(condition -> ((ObjectNode) condition).put("status", "False")));
+            cluster.editPod(
+                    name,
+                    pod -> pod.at("/status/conditions")
+                            .valueStream()
+                            .filter(condition -> condition.path("type").asText().matches("(Containers)?Ready"))
+                            .forEach(condition -> ((ObjectNode) condition).put("status", "False")));
         }
     }
 
@@ -143,8 +152,12 @@ final class KubeletProbesTest {
         var cluster = new RecordedCluster("liveness");
         var yesterday = cluster.api.recordedAt().minus(Duration.ofDays(1)).toString();
         for (var other : List.of("etcd-0", "etcd-2")) {
-            cluster.editPod(other, pod -> pod.withObject("/status/containerStatuses/0/state/running").put("startedAt", yesterday));
+            cluster.editPod(
+                    other,
+                    pod -> pod.withObject("/status/containerStatuses/0/state/running")
+                            .put("startedAt", yesterday));
         }
-        return cluster.editContainers(container -> container.withObject("/livenessProbe/httpGet").put("path", path));
+        return cluster.editContainers(
+                container -> container.withObject("/livenessProbe/httpGet").put("path", path));
     }
 }

@@ -154,7 +154,9 @@ final class PodActionsTest {
     @Test
     void a_start_with_a_command_drops_the_arguments_of_the_script() {
         var api = new WritableKubernetes("healthy");
-        api.recorded.edit(WritableKubernetes.POD, pod -> pod.withArray("/spec/containers/0/args").add("/run.sh"));
+        api.recorded.edit(
+                WritableKubernetes.POD,
+                pod -> pod.withArray("/spec/containers/0/args").add("/run.sh"));
 
         var start = new PodAction.StartInPod(
                 TARGET, "join-1", "etcd:usual", peerUrl(), new TreeMap<>(), List.of(), false, List.of("etcd"));

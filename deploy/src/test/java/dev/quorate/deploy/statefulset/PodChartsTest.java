@@ -88,7 +88,8 @@ final class PodChartsTest {
                 .filter(List.of("Held", "Recreated", "ScriptEnded", "Ready", "Steady")::contains);
 
         var one = "Held Recreated ScriptEnded Ready Steady ";
-        assertThat(steps.collect(Collectors.joining(" "))).isEqualTo(one.repeat(3).strip());
+        assertThat(steps.collect(Collectors.joining(" ")))
+                .isEqualTo(one.repeat(3).strip());
     }
 
     @ParameterizedTest
@@ -156,7 +157,8 @@ final class PodChartsTest {
         api.scripts.hook = Optional.of(EMPTY_HOOK);
         api.recorded.edit(
                 WritableKubernetes.POD,
-                pod -> pod.withArray("/spec/containers/0/lifecycle/preStop/exec/command").add("/scripts/stop.sh"));
+                pod -> pod.withArray("/spec/containers/0/lifecycle/preStop/exec/command")
+                        .add("/scripts/stop.sh"));
 
         api.pod();
         api.clock.advance(Duration.ofHours(1));
@@ -171,15 +173,19 @@ final class PodChartsTest {
 
         var answer = runScript(Duration.ofSeconds(90));
         assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-start-script-hangs");
-        assertThat(answer.text()).contains(REPLACE.replace("etcd-1", ""), "/tmp/tmp.*").doesNotContain("is replacing");
+        assertThat(answer.text())
+                .contains(REPLACE.replace("etcd-1", ""), "/tmp/tmp.*")
+                .doesNotContain("is replacing");
     }
 
     /// The script of etcd-1 has printed its last line so long ago, and nothing listens.
     private static Answer runScript(Duration silence) {
         var cluster = bitnami("healthy");
         var start = cluster.api.recordedAt().minus(silence).minusSeconds(3).truncatedTo(ChronoUnit.SECONDS);
-        cluster.editPod(MIDDLE, pod -> pod.withObject("/status/containerStatuses/0/state/running")
-                .put("startedAt", start.toString()));
+        cluster.editPod(
+                MIDDLE,
+                pod -> pod.withObject("/status/containerStatuses/0/state/running")
+                        .put("startedAt", start.toString()));
         cluster.api.replace("log-etcd-1", start.plusSeconds(3) + " etcd INFO  ==> Cluster is healthy\n");
         cluster.etcd.silence(EndpointView.Silence.REFUSED, MIDDLE);
         return cluster.diagnose();

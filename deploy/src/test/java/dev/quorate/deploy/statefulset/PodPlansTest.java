@@ -120,7 +120,10 @@ final class PodPlansTest {
                         "preStop hook removes a member",
                         "take that hook out",
                         cluster -> setHook(cluster, "sh", "-c", "etcdctl member remove $(member_hash)")),
-                obstacle("cannot tell whether it removes", "take that hook out", cluster -> setHook(cluster, "/scripts/leave.sh")),
+                obstacle(
+                        "cannot tell whether it removes",
+                        "take that hook out",
+                        cluster -> setHook(cluster, "/scripts/leave.sh")),
                 obstacle(
                         "Bitnami's preStop hook",
                         "removeMemberOnContainerTermination=false",

@@ -29,7 +29,8 @@ final class PodRisksTest {
 
     @Test
     void warnsOnceOfBitnamisHook() {
-        var cluster = new RecordedCluster("healthy").allowRepairs().useBitnami().setHookScript(RecordedCluster.REMOVING_HOOK);
+        var cluster =
+                new RecordedCluster("healthy").allowRepairs().useBitnami().setHookScript(RecordedCluster.REMOVING_HOOK);
 
         assertThat(cluster.diagnose().codes()).containsOnlyOnce(SCRIPTS);
         assertNoRestart(cluster, "removeMemberOnContainerTermination");

@@ -38,7 +38,8 @@ import java.util.function.Consumer;
 /// that fits only hosts, and for the syntax of its commands.
 public final class RecordedCluster {
     static final String MIDDLE = "etcd-1";
-    public static final String REMOVING_HOOK = "#!/bin/bash\nset -e\netcdctl member remove \"$(own_id)\" >removal.log\n";
+    public static final String REMOVING_HOOK =
+            "#!/bin/bash\nset -e\netcdctl member remove \"$(own_id)\" >removal.log\n";
 
     final RecordedKubernetes api;
     final ScriptedEtcd etcd;

@@ -88,11 +88,12 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
             remarks.add("The new member joins without Bitnami's scripts, which get its volume only afterwards. If they"
                     + " ever delete the data directory of " + name() + ", the old data in it goes too.");
         }
-        quota.ifPresent(bytes -> remarks.add("While " + name() + " catches up, its database could grow past the quota of "
-                + Amounts.bytes(bytes) + " and raise the NOSPACE alarm, which blocks all writes. "
-                + (liftsQuota()
-                        ? "So it joins with its quota turned off, and I halt if it has grown too large."
-                        : "I cannot turn the quota off, because it is set in the text of a shell.")));
+        quota.ifPresent(
+                bytes -> remarks.add("While " + name() + " catches up, its database could grow past the quota of "
+                        + Amounts.bytes(bytes) + " and raise the NOSPACE alarm, which blocks all writes. "
+                        + (liftsQuota()
+                                ? "So it joins with its quota turned off, and I halt if it has grown too large."
+                                : "I cannot turn the quota off, because it is set in the text of a shell.")));
         return remarks;
     }
 

@@ -50,7 +50,11 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
 
     @Override
     public HostFocus focus() {
-        return new HostFocus(address(), target().helper(), pod.dataDirectory(), pod.facts().template().walDirectory());
+        return new HostFocus(
+                address(),
+                target().helper(),
+                pod.dataDirectory(),
+                pod.facts().template().walDirectory());
     }
 
     @Override
@@ -147,7 +151,8 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
             checks.add(new PodCheck.Ready(target()));
         }
         return checks.stream()
-                .map(check -> VerifySteps.waitUntil(address().value(), "Wait until " + check.words(), check, POD_SECONDS))
+                .map(check ->
+                        VerifySteps.waitUntil(address().value(), "Wait until " + check.words(), check, POD_SECONDS))
                 .toList();
     }
 

@@ -102,7 +102,9 @@ class PodNamesStoryTest {
 
     @Test
     void plans_without_a_step_on_a_pod_and_refusals() throws InterruptedException {
-        assertThat(bot.card("alice", "move leader to etcd-" + (bot.following() - 1)).plan().title())
+        assertThat(bot.card("alice", "move leader to etcd-" + (bot.following() - 1))
+                        .plan()
+                        .title())
                 .contains("etcd-" + (bot.following() - 1));
         bot.reply("alice", "preview defragment cluster");
         bot.reply("alice", "preview restart members");

@@ -79,10 +79,20 @@ final class ConsoleChatTest {
         var plan = PodNames.of(Stream.of(pod)).addTo(like.plan());
         var request = new Request(plan, like.request().rule(), Samples.AT, Samples.AT);
         var card = new Card(
-                like.run(), request, like.state(), like.mark(), 0, List.of(), "", Samples.AT, Duration.ZERO, like.via());
+                like.run(),
+                request,
+                like.state(),
+                like.mark(),
+                0,
+                List.of(),
+                "",
+                Samples.AT,
+                Duration.ZERO,
+                like.via());
         fixture.on("status", (chat, place) -> {
             chat.showNotice(place, new Notice.CardShown(card));
-            chat.showNotice(place, new Notice.HostLines(like.run(), "plan", like.mark(), pod, "etcd", List.of("ready")));
+            chat.showNotice(
+                    place, new Notice.HostLines(like.run(), "plan", like.mark(), pod, "etcd", List.of("ready")));
         });
         try (var rawClient = fixture.rawClient().in("ops")) {
             rawClient.send("{\"say\":\"status\"}");

@@ -108,8 +108,8 @@ public record ScriptCommand(
     /// proxies refuse long ones.
     public List<String> toContainerCommand() {
         var wal = walDirectory.isEmpty() ? "" : " QUORATE_WAL=" + shellQuote(walDirectory);
-        var loader = "QUORATE_IN_POD=yes" + wal + "; eval \"$(dd bs=" + scriptText().getBytes(StandardCharsets.UTF_8).length
-                + " count=1 iflag=fullblock status=none)\"";
+        var loader = "QUORATE_IN_POD=yes" + wal + "; eval \"$(dd bs="
+                + scriptText().getBytes(StandardCharsets.UTF_8).length + " count=1 iflag=fullblock status=none)\"";
         return Stream.concat(Stream.of("sh", "-c", loader, script.title()), arguments.stream())
                 .toList();
     }

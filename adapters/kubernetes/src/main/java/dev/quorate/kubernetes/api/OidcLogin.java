@@ -208,8 +208,8 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
         if (old.isEmpty() || value.isEmpty()) {
             return text;
         }
-        var place = "(" + key + "[\"']?\\s*:\\s*)(?:[>|]-?\\s+)?([\"']?)" + Pattern.quote(old.get())
-                + "\\2(?![^\\s,}])";
+        var place =
+                "(" + key + "[\"']?\\s*:\\s*)(?:[>|]-?\\s+)?([\"']?)" + Pattern.quote(old.get()) + "\\2(?![^\\s,}])";
         return text.replaceAll(place, "$1" + Matcher.quoteReplacement(new TextNode(value).toString()));
     }
 

@@ -133,7 +133,8 @@ public final class BotNetworkDetector implements Detector {
             return Optional.empty();
         }
         var spelled = names.stream()
-                .map(name -> KubernetesAccessDetector.spellOut(name, lost.getFirst().seen()))
+                .map(name ->
+                        KubernetesAccessDetector.spellOut(name, lost.getFirst().seen()))
                 .toList();
         var found = CANNOT_RESOLVE.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(spelled) + ".");
         var pod = lost.getFirst().seen().pod(lost.getFirst().host());
@@ -145,12 +146,12 @@ public final class BotNetworkDetector implements Detector {
                             + " and restart me. That needs no DNS, but my Role must allow pods/portforward.")));
         }
         var others = lost.getFirst().others().stream().anyMatch(ObservedMember::isAnswering);
-        return Optional.of(found.meaning(
-                        others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
-                .curedBy(new Cure.ByHand(
-                        "Test the name on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the"
-                                + " address into my endpoints.",
-                        "getent hosts " + names.getFirst())));
+        return Optional.of(
+                found.meaning(others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
+                        .curedBy(new Cure.ByHand(
+                                "Test the name on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the"
+                                        + " address into my endpoints.",
+                                "getent hosts " + names.getFirst())));
     }
 
     private static Optional<Finding> detectNothingReachable(ClusterState seen, List<ObservedMember> silent) {

@@ -167,7 +167,9 @@ public final class CertificateMismatchDetector implements Detector {
                         describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
                 .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
                 .curedBy(adviseReissue(
-                        member, used, "for " + KubernetesAccessDetector.spellOut(member.host().value(), member.seen())));
+                        member,
+                        used,
+                        "for " + KubernetesAccessDetector.spellOut(member.host().value(), member.seen())));
     }
 
     /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.

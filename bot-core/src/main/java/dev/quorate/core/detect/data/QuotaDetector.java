@@ -149,8 +149,8 @@ public final class QuotaDetector implements Detector {
                                         + " their quota. etcd keeps that alarm until it is disarmed."
                                 : "A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
-                .meaning("etcd refuses writes. " + describeReads(fullest.member().seen())
-                        + " Replacing a member would not help.");
+                .meaning("etcd refuses writes. "
+                        + describeReads(fullest.member().seen()) + " Replacing a member would not help.");
         if (fullest.shareOfQuota() <= LOWERED_QUOTA_RATIO) {
             return found.curedBy(FREE_SPACE);
         }

@@ -15,7 +15,12 @@ import java.util.Optional;
 /// data comes before the probes and the rollout, because a member without data fails those too.
 public final class DownPodDetector implements Detector {
     private static final List<PodCause> CAUSES = List.of(
-            new LostNodeCause(), new PendingPodCause(), new PodDataCause(), new HangingScriptCause(), new KilledPodCause(), new RolloutCause());
+            new LostNodeCause(),
+            new PendingPodCause(),
+            new PodDataCause(),
+            new HangingScriptCause(),
+            new KilledPodCause(),
+            new RolloutCause());
 
     @Override
     public List<Code> codes() {

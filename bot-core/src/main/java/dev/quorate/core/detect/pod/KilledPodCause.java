@@ -36,7 +36,9 @@ final class KilledPodCause implements PodCause {
                 .filter(exit -> exit.reason().equals("OOMKilled"))
                 .map(exit -> outOfMemoryFinding(pod, exit))
                 .or(() -> ProbeKill.find(pod).map(ProbeKill::toFinding))
-                .map(finding -> pod.isOnEmptyDir() && !finding.code().equals(ProbeKill.CONSEQUENCE) && !finding.cures().isEmpty()
+                .map(finding -> pod.isOnEmptyDir()
+                                && !finding.code().equals(ProbeKill.CONSEQUENCE)
+                                && !finding.cures().isEmpty()
                         ? finding.withCures(List.of(new Cure.ByHand("A new template replaces every pod, and their data"
                                 + " ends with them, because it is on an emptyDir. Save a snapshot, and move the"
                                 + " cluster to lasting volumes when you change the template.")))
@@ -56,7 +58,7 @@ final class KilledPodCause implements PodCause {
                 .shownBy(Clue.read(
                         exit.ended(),
                         "Its container ended as OOMKilled. " + pod.describeRestarts()
- + limit.map(amount -> " Its limit is " + amount.group() + ".")
+                                + limit.map(amount -> " Its limit is " + amount.group() + ".")
                                         .orElse("")))
                 .meaning("A new member would need as much memory. Large reads and a large database use the most.")
                 .curedBy(raise.orElseGet(() -> pod.describe("Give etcd more memory, or free some on its node:")));

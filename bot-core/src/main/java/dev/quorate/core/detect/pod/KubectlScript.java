@@ -54,7 +54,8 @@ final class KubectlScript {
     }
 
     KubectlScript patchStrategy(String json) {
-        return changeSet("patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":" + json + "}}'");
+        return changeSet(
+                "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":" + json + "}}'");
     }
 
     /// Lets a rolling update replace the pods from this ordinal up.
@@ -75,9 +76,10 @@ final class KubectlScript {
         var script = new KubectlScript(pod);
         var partition = pod.set().partition();
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
-        script.changeSet(arguments).add(
-                "q_kubectl delete pod " + pod.name(),
-                "q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + pod.name());
+        script.changeSet(arguments)
+                .add(
+                        "q_kubectl delete pod " + pod.name(),
+                        "q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + pod.name());
         partition.ifPresent(script::rollFrom);
         return script.toCure(words + " The commands change " + pod.name()
                 + " first, so that no other pod restarts before it is ready. Make the same change in your chart or"

@@ -89,8 +89,8 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     List<String> listVolumeMisfits() {
         var volume = template().dataVolume().orElse(null);
         if (lacksConfigMap()) {
-            return List.of("I may not read the ConfigMap " + Amounts.list(facts.unreadConfigMaps())
-                    + " with etcd's settings");
+            return List.of(
+                    "I may not read the ConfigMap " + Amounts.list(facts.unreadConfigMaps()) + " with etcd's settings");
         }
         if (volume == null || !dataDirectory().startsWith("/")) {
             return List.of("I cannot tell on which volume its data is");
@@ -204,7 +204,8 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     String describeRestarts() {
-        return "The pod has restarted " + Amounts.count(facts.status().map(PodFacts.Status::restarts).orElse(0), "time") + ".";
+        return "The pod has restarted "
+                + Amounts.count(facts.status().map(PodFacts.Status::restarts).orElse(0), "time") + ".";
     }
 
     /// Returns the newest event with one of these reasons.
@@ -269,7 +270,9 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .or(() -> findHealthyPeer().flatMap(peer -> peer.host().member()))
                 .map(member -> member.peerUrls().getFirst());
         return new Url(
-                like.map(Url::scheme).orElse("http"), host.address().value(), like.map(Url::port).orElse(USUAL_PEER_PORT));
+                like.map(Url::scheme).orElse("http"),
+                host.address().value(),
+                like.map(Url::port).orElse(USUAL_PEER_PORT));
     }
 
     /// Returns another pod in which etcdctl can be run.

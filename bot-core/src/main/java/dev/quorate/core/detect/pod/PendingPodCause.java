@@ -120,7 +120,8 @@ final class PendingPodCause implements PodCause {
         var file = name + "-statefulset.json";
         return new KubectlScript(pod)
                 .add(
-                        "q_kubectl get statefulset " + name + " --show-managed-fields -o json | jq -e 'select(.status.updateRevision =="
+                        "q_kubectl get statefulset " + name
+                                + " --show-managed-fields -o json | jq -e 'select(.status.updateRevision =="
                                 + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
                                 + " != \"Delete\") | del(.status, .metadata.uid, .metadata.resourceVersion) |"
                                 + " .spec.podManagementPolicy = \"Parallel\"' >" + file,

@@ -86,8 +86,8 @@ public record PodObstacles(ObservedPod pod) {
                     pod.kubectl(
                             "Add `get` on that ConfigMap to my Role:",
                             "patch role quorate-" + pod.set().name().name() + " --type=json -p '[{\"op\":\"add\","
-                                    + "\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"],"
-                                    + "\"verbs\":[\"get\"],\"resourceNames\":[\""
+                                                                            + "\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"],"
+                                                                            + "\"verbs\":[\"get\"],\"resourceNames\":[\""
                                     + String.join("\",\"", pod.facts().unreadConfigMaps()) + "\"]}}]'"));
         }
         return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, sentence, Remedy.of(List.of()));
@@ -113,7 +113,8 @@ public record PodObstacles(ObservedPod pod) {
         return Optional.of(new Obstacle(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 why,
-                remedy.withCures(Stream.concat(remedy.cures().stream(), cures.stream()).toList())));
+                remedy.withCures(
+                        Stream.concat(remedy.cures().stream(), cures.stream()).toList())));
     }
 
     private static List<Cure> listCures(List<Obstacle> obstacles) {

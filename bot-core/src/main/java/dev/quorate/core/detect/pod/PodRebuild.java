@@ -153,7 +153,10 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         if (PodRiskDetector.detectDeletedClaim(pod).isPresent()) {
             return Optional.of("the claim of " + pod.name() + " was deleted, and ends with its pod");
         }
-        var words = Stream.of(pod.dataDirectory(), findPeerUrl(pod).orElse(""), pod.facts().repair().shellImage());
+        var words = Stream.of(
+                pod.dataDirectory(),
+                findPeerUrl(pod).orElse(""),
+                pod.facts().repair().shellImage());
         return new JoinSettings(pod, "")
                 .findMisfit()
                 .or(() -> Optional.of("I cannot read its peer URL, or its paths are unusual")

@@ -107,7 +107,9 @@ public record PodRepairs(ObservedPod pod) {
         return findLossAtRestart()
                 .or(() -> findObjectionToStop()
                         .map(objection -> objection.reason() == Guard.Reason.OUTAGE
-                                ? release.withCaution(("The cluster serves no client until the new pod is up. " + release.caution()).strip())
+                                ? release.withCaution(
+                                        ("The cluster serves no client until the new pod is up. " + release.caution())
+                                                .strip())
                                 : toRemedy(objection)))
                 .orElse(release);
     }

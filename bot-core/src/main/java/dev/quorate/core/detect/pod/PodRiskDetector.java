@@ -83,14 +83,16 @@ public final class PodRiskDetector implements Detector {
 
     /// An alarm fails most probes, and has a finding of its own.
     private static Optional<Finding> detectNoneReady(ObservedPod pod) {
-        var isServing = pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
+        var isServing =
+                pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
         if (!isServing || !new ClientAccess(pod.seen()).hasNoReadyPod()) {
             return Optional.empty();
         }
         return Optional.of(NONE_READY
                 .inCluster("No pod is ready, so a Service sends no client to etcd.")
                 .shownBy(pod.quoteEvent("Unhealthy"))
-                .curedBy(pod.describe("If the pods have only just started, wait for their first probe. Otherwise see why it fails:")));
+                .curedBy(pod.describe("If the pods have only just started, wait for their first probe. Otherwise see"
+                        + " why it fails:")));
     }
 
     /// Why the member would not come back with its data if its pod were deleted, as by a drain.
@@ -134,7 +136,8 @@ public final class PodRiskDetector implements Detector {
     /// Returns what the chart's scripts do, or may do, when a pod stops or starts.
     static List<Finding> listScriptRisks(ObservedPod pod) {
         var hook = new PreStopHook(pod);
-        var unknown = hook.findDoubt().map(doubt -> HOOK_UNKNOWN.inCluster(doubt).curedBy(hook.show()));
+        var unknown =
+                hook.findDoubt().map(doubt -> HOOK_UNKNOWN.inCluster(doubt).curedBy(hook.show()));
         return Stream.of(detectDisasterRecovery(pod), detectRemovingHook(pod), unknown)
                 .flatMap(Optional::stream)
                 .toList();

@@ -60,7 +60,8 @@ public record PreStopHook(ObservedPod pod) {
         return pod.template()
                 .findHookFile()
                 .map(file -> pod.kubectl(
-                        words, "exec " + running.name() + " -c " + pod.template().container() + " -- cat " + file))
+                        words,
+                        "exec " + running.name() + " -c " + pod.template().container() + " -- cat " + file))
                 .orElseGet(() -> pod.kubectl(words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
     }
 
@@ -75,7 +76,8 @@ public record PreStopHook(ObservedPod pod) {
     private Optional<String> findScript() {
         var revision = pod.facts().status().map(PodFacts.Status::revision);
         var siblings = ObservedPod.all(pod.seen())
-                .filter(other -> other.facts().status().map(PodFacts.Status::revision).equals(revision));
+                .filter(other ->
+                        other.facts().status().map(PodFacts.Status::revision).equals(revision));
         return Stream.concat(Stream.of(pod), siblings)
                 .flatMap(one -> one.facts().repair().hookScript().stream())
                 .findFirst();
@@ -91,7 +93,9 @@ public record PreStopHook(ObservedPod pod) {
         var isSwitchedOff = lines.contains(SWITCH)
                 && pod.template().setting(SWITCH).orElse("").matches("(?i)yes|true|1");
         if (isSwitchedOff
-                || lines.lines().takeWhile(line -> !line.matches("exit( \\d+)?")).allMatch(PreStopHook::isHarmless)) {
+                || lines.lines()
+                        .takeWhile(line -> !line.matches("exit( \\d+)?"))
+                        .allMatch(PreStopHook::isHarmless)) {
             return Effect.HARMLESS;
         }
         return REMOVAL.matcher(lines).find() ? Effect.REMOVES_MEMBER : Effect.UNKNOWN;

@@ -40,7 +40,8 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
         var since = pod.lastExit().map(PodFacts.Exited::started).orElse(Instant.MIN);
         var prefix = "Container " + pod.template().container() + " failed ";
         return pod.facts().events().reversed().stream()
-                .filter(event -> event.reason().equals("Killing") && event.message().startsWith(prefix))
+                .filter(event ->
+                        event.reason().equals("Killing") && event.message().startsWith(prefix))
                 .filter(event -> !event.at().isBefore(since))
                 .findFirst()
                 .map(event -> new ProbeKill(pod, event));
@@ -84,7 +85,8 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
                         "kubelet has killed etcd in " + pod.name() + ", because its " + name() + " probe fails while "
                                 + condition + ".")
                 .meaning("That says nothing against the member or its data.");
-        var isOver = pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
+        var isOver =
+                pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
         if (isOver && !pod.host().isUp()) {
             return finding.curedBy(new Cure.ByHand("Wait. kubelet starts it again within five minutes."));
         }
@@ -124,7 +126,9 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
     }
 
     private boolean hasAnswered() {
-        return findFailure().filter(event -> event.message().contains("statuscode: 5")).isPresent();
+        return findFailure()
+                .filter(event -> event.message().contains("statuscode: 5"))
+                .isPresent();
     }
 
     private Optional<PodFacts.Event> findFailure() {

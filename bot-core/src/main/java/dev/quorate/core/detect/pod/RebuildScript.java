@@ -30,8 +30,8 @@ final class RebuildScript {
                         "q_pod() { q_kubectl get pod \"$1\" -o json | jq -e --arg image \"$image\" \"$2\"; }",
                         "q_beside() { q_pod \"$1\" '.spec.ephemeralContainers += [.spec.containers[] | " + isEtcd
                                 + " | {command, args, env, envFrom, workingDir, securityContext, imagePullPolicy,"
-                                + " image: $image, volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$2]\" |"
-                                + " q_kubectl replace --raw \"/api/v1/namespaces/"
+                                + " image: $image, volumeMounts: .volumeMounts | map(select(.subPath == null))} |"
+                                + " '\"$2]\" | q_kubectl replace --raw \"/api/v1/namespaces/"
                                 + first.set().name().namespace() + "/pods/$1/ephemeralcontainers\" -f - >/dev/null; }",
                         "q_sh() { q_kubectl exec \"$1\" -c " + name("shell-") + " \"${@:3}\" -- sh -ec \"mkdir -p "
                                 + first.dataDirectory() + "; cd " + first.dataDirectory() + "; $2\"; }",
@@ -55,8 +55,9 @@ final class RebuildScript {
     /// Gives each pod a container for `q_sh`. Its process ends at SIGTERM, and so does not delay a deletion.
     RebuildScript addShells(List<ObservedPod> some) {
         some.forEach(pod -> add("q_beside " + pod.name() + " '.name = \"" + name("shell-") + "\" | .image = \""
-                + pod.facts().repair().shellImage() + "\" | .imagePullPolicy = null | .args = null | .command = [\"sh\", \"-c\", \"trap exit TERM; sleep 86400 &"
-                + " wait\"]'"));
+                + pod.facts().repair().shellImage()
+                + "\" | .imagePullPolicy = null | .args = null | .command = [\"sh\", \"-c\", \"trap exit TERM; sleep"
+                + " 86400 & wait\"]'"));
         add("echo Waiting for the containers " + name("shell-"));
         some.forEach(pod -> add("q_retry q_sh " + pod.name() + " 'test -w .'"));
         return this;

@@ -59,8 +59,9 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                         + KubectlScript.uid(pod) + "\") | '\"$1\"; }",
                 "q_beside() { q_pod '.spec.ephemeralContainers += [.spec.containers[] | select(.name == \"" + container
                         + "\") | {command, args, env, envFrom, workingDir, securityContext, imagePullPolicy,"
-                        + " volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl replace --raw"
-                        + " /api/v1/namespaces/" + pod.set().name().namespace() + "/pods/" + pod.name()
+                        + " volumeMounts: .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl"
+                        + " replace --raw /api/v1/namespaces/"
+                        + pod.set().name().namespace() + "/pods/" + pod.name()
                         + "/ephemeralcontainers -f - >/dev/null; }",
                 "q_new_id() { q_etcdctl member list | grep -F \", started, " + pod.memberName()
                         + ", \" | cut -d, -f1; }",

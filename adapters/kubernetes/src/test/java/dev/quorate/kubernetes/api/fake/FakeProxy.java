@@ -85,7 +85,8 @@ public final class FakeProxy implements AutoCloseable {
             out.write(new byte[] {1, (byte) (isRight ? 0 : 1)});
         }
         in.skipNBytes(3);
-        var host = in.readByte() == 1 ? InetAddress.getByAddress(in.readNBytes(4)).getHostAddress() : readText(in);
+        var host =
+                in.readByte() == 1 ? InetAddress.getByAddress(in.readNBytes(4)).getHostAddress() : readText(in);
         var target = host + ":" + in.readUnsignedShort();
         out.write(new byte[] {5, 0, 0, 1, 0, 0, 0, 0, 0, 0});
         return target;
