@@ -99,6 +99,12 @@ record ContainerMounts(EtcdContainer container) {
         return ("/" + path + "/").replaceAll("/(?:\\.?/)++", "/");
     }
 
+    List<PodTemplate.Mount> list() {
+        return mounts().map(this::toVolume)
+                .map(volume -> new PodTemplate.Mount(volume.mountPath(), volume.isEmptyDir()))
+                .toList();
+    }
+
     private Stream<JsonNode> mounts() {
         return Fields.items(container.json().path("volumeMounts"))
                 .filter(mount -> Fields.findName(mount.path("name")).isPresent());

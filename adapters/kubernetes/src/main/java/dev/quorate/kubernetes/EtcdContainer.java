@@ -64,9 +64,7 @@ record EtcdContainer(JsonNode pod, JsonNode json) {
                 redaction.redactWords(readPreStop()),
                 Optional.empty(),
                 listProbes(redaction),
-                Fields.items(json.path("volumeMounts"))
-                        .map(mount -> TextEscaper.escapeLine(Fields.text(mount.path("mountPath"))))
-                        .toList());
+                new ContainerMounts(this).list());
         return template.with(new ContainerMounts(this).findDataVolume(template, variables));
     }
 

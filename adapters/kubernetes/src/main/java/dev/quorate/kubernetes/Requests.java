@@ -36,6 +36,11 @@ final class Requests {
         return new Requests(api, namespace, clock, timeLeft().dividedBy(2));
     }
 
+    /// For a request whose answer is still of use after this deadline.
+    Requests withDeadline(Duration deadline) {
+        return new Requests(api, namespace, clock, deadline);
+    }
+
     static String pathOf(StatefulSetName set) {
         return "/apis/apps/v1/namespaces/" + set.namespace() + "/statefulsets/" + set.name();
     }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /// - `liveness`: how long etcd may fail its liveness probe before kubelet kills it; empty without that probe
 /// - `preStop`: the command of that hook; none if there is no such command
 /// - `dataVolume`: the volume on which the data directory lies; empty if it lies on none, or is not known
-/// - `mountPaths`: where the container mounts volumes, also that one
+/// - `mounts`: all that the container mounts, also that volume
 public record PodTemplate(
         String container,
         String image,
@@ -30,7 +30,7 @@ public record PodTemplate(
         List<String> preStop,
         Optional<Volume> dataVolume,
         List<KubeletProbe> probes,
-        List<String> mountPaths) {
+        List<Mount> mounts) {
 
     /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
     public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
@@ -43,7 +43,7 @@ public record PodTemplate(
         environment = new TreeMap<>(environment);
         preStop = List.copyOf(preStop);
         probes = List.copyOf(probes);
-        mountPaths = List.copyOf(mountPaths);
+        mounts = List.copyOf(mounts);
     }
 
     /// Creates a template whose probes and mounts are not known.
@@ -58,6 +58,8 @@ public record PodTemplate(
             Optional<Volume> dataVolume) {
         this(container, image, command, environment, memoryLimit, liveness, preStop, dataVolume, List.of(), List.of());
     }
+
+    public record Mount(String path, boolean isEmptyDir) {}
 
     /// A probe of etcd's container. `request` is its HTTP path with the query, or its command. It is empty for a probe
     /// that only connects.
@@ -95,7 +97,7 @@ public record PodTemplate(
 
     public PodTemplate with(Optional<Volume> volume) {
         return new PodTemplate(
-                container, image, command, environment, memoryLimit, liveness, preStop, volume, probes, mountPaths);
+                container, image, command, environment, memoryLimit, liveness, preStop, volume, probes, mounts);
     }
 
     public Optional<KubeletProbe> findProbe(KubeletProbe.Kind kind) {
@@ -119,7 +121,8 @@ public record PodTemplate(
 
     /// Returns the innermost mount that holds this path.
     public Optional<String> findMountPath(String path) {
-        return mountPaths.stream()
+        return mounts.stream()
+                .map(Mount::path)
                 .filter(mount -> (path + "/").startsWith(mount.replaceFirst("/*$", "/")))
                 .max(Comparator.comparingInt(String::length));
     }

@@ -141,7 +141,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 List.of(),
                 Optional.of(volume),
                 List.of(new PodTemplate.KubeletProbe(PodTemplate.KubeletProbe.Kind.READINESS, "/readyz")),
-                List.of(volume.mountPath()));
+                List.of(new PodTemplate.Mount(volume.mountPath(), false)));
     }
 
     private PodFacts.Status status(SimulatedPod pod) {

@@ -19,7 +19,6 @@ public record KubernetesSettings(
         Optional<TlsSecret> tls,
         Optional<SecretLogin> login,
         Optional<String> helperImage) {
-    /// It names its registry, because CRI-O refuses a short name that could be in several.
     public static final String USUAL_HELPER_IMAGE = PodRepairFacts.DEFAULT_HELPER_IMAGE;
 
     private static final String KEY = "([\\w.-]{1,253})";

@@ -79,6 +79,22 @@ final class PodChartsTest {
         var cluster = bitnami("wiped").setVariable("ETCD_CFG_QUOTA_BACKEND_BYTES", "1");
 
         assertThat(cluster.refuse(REPLACE).text()).contains("configuration file");
+        assertThat(mountSettings("configMap").refuse(REPLACE).text()).contains("configuration file");
+        assertThat(mountSettings("emptyDir").plan(REPLACE)).isInstanceOf(Plan.class);
+    }
+
+    private static RecordedCluster mountSettings(String kind) {
+        return bitnami("wiped")
+                .editSpecs(spec -> spec.withArray("/volumes")
+                        .addObject()
+                        .put("name", "conf")
+                        .putObject(kind))
+                .editContainers(container -> container
+                        .withArray("/volumeMounts")
+                        .addObject()
+                        .put("name", "conf")
+                        .put("mountPath", "/opt/bitnami/etcd/conf/")
+                        .put("subPath", "conf"));
     }
 
     @Test
@@ -152,19 +168,21 @@ final class PodChartsTest {
     }
 
     @Test
-    void readsTheHookOfAPodOnce() {
+    void readsTheHookOfAPodUntilThatHasWorkedOnce() {
         var api = new WritableKubernetes("healthy");
-        api.scripts.hook = Optional.of(EMPTY_HOOK);
         api.recorded.edit(
                 WritableKubernetes.POD,
                 pod -> pod.withArray("/spec/containers/0/lifecycle/preStop/exec/command")
                         .add("/scripts/stop.sh"));
 
+        assertThat(api.pod().repair().hookScript()).isEmpty();
+        api.scripts.hook = Optional.of(EMPTY_HOOK);
+        api.clock.advance(Duration.ofSeconds(5));
         api.pod();
         api.clock.advance(Duration.ofHours(1));
 
         assertThat(api.pod().repair().hookScript()).contains(EMPTY_HOOK);
-        assertThat(api.scripts.ran).containsExactly("readHook in etcd");
+        assertThat(api.scripts.ran).containsExactly("readHook in etcd", "readHook in etcd");
     }
 
     @Test

@@ -122,7 +122,7 @@ final class PodPlansTest {
                         cluster -> setHook(cluster, "sh", "-c", "etcdctl member remove $(member_hash)")),
                 obstacle(
                         "cannot tell whether it removes",
-                        "take that hook out",
+                        "cat /scripts/leave.sh",
                         cluster -> setHook(cluster, "/scripts/leave.sh")),
                 obstacle(
                         "Bitnami's preStop hook",

@@ -42,7 +42,9 @@ final class ExecStream extends InputStream implements ChannelSocket.Receiver {
     public synchronized void receive(int channel, ByteBuffer piece, boolean isLast) throws InterruptedException {
         if (channel == STDERR || channel == STATUS) {
             var text = channel == STDERR ? err : status;
-            text.write(piece.array(), 0, Math.min(piece.remaining(), MAX_TEXT_BYTES - text.size()));
+            var kept = new byte[Math.min(piece.remaining(), MAX_TEXT_BYTES - text.size())];
+            piece.get(kept);
+            text.writeBytes(kept);
         } else if (channel == STDOUT && piece.hasRemaining()) {
             unread = piece;
             hasOutput = true;

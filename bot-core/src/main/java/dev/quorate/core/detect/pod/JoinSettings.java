@@ -42,7 +42,7 @@ public record JoinSettings(ObservedPod pod, String members) {
             misfits.add("etcd uses discovery");
         }
         if (replacesScripts() ? hasLongFlags() : isOpaque()) {
-            misfits.add("a script of its own starts etcd, and may change the members too");
+            misfits.add("a script starts etcd, and may change the members too");
         }
         return misfits;
     }

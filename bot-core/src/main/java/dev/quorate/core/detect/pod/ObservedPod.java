@@ -118,8 +118,10 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     /// Bitnami's scripts pass on a file that is mounted in its place, and write one for variables with that prefix.
+    /// Their chart mounts an emptyDir there if it has no such file.
     private boolean hasConfigurationFile() {
-        var isForScripts = template().mountPaths().stream().anyMatch(path -> path.startsWith("/opt/bitnami/etcd/conf"))
+        var isForScripts = template().mounts().stream()
+                        .anyMatch(mount -> mount.path().startsWith("/opt/bitnami/etcd/conf") && !mount.isEmptyDir())
                 || template().environment().keySet().stream().anyMatch(name -> name.startsWith("ETCD_CFG_"));
         return isSet("ETCD_CONFIG_FILE") || (template().isBitnami() && isForScripts);
     }

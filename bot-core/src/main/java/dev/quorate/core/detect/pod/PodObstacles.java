@@ -61,7 +61,7 @@ public record PodObstacles(ObservedPod pod) {
         var all = new ArrayList<Obstacle>();
         var hook = new PreStopHook(pod);
         for (var risk : PodRiskDetector.listScriptRisks(pod)) {
-            var cures = PodRiskDetector.isUnknownHook(risk) ? List.of(hook.turnOff()) : risk.cures();
+            var cures = PodRiskDetector.isUnknownHook(risk) ? List.of(hook.resolveDoubt()) : risk.cures();
             all.add(new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk.summary(), Remedy.of(cures)));
         }
         misfits.forEach(why -> all.add(toMisfit(why)));

@@ -136,7 +136,7 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
     private static Optional<String> findMisfit(ObservedPod pod) {
         var template = pod.template();
         if (template.isBitnami() || ExecStartArguments.indexOfShellText(template.command()) >= 0) {
-            return Optional.of("a script of its own starts etcd, and may change the members or the data too");
+            return Optional.of("a script starts etcd, and may change the members or the data too");
         }
         if (!template.walDirectory().isEmpty()) {
             return Optional.of("etcd uses a wal-dir");

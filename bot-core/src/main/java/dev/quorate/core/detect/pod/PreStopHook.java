@@ -65,6 +65,14 @@ public record PreStopHook(ObservedPod pod) {
                 .orElseGet(() -> pod.kubectl(words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
     }
 
+    /// For a bot that has the Role for repairs.
+    Cure resolveDoubt() {
+        return isUnread()
+                ? show().withPrefix("Ask again, because the read may only have failed this time. I need `sh` in etcd's"
+                        + " container for it. ")
+                : turnOff();
+    }
+
     Cure turnOff() {
         return new Cure.ByHand(
                 pod.template().isBitnami()
