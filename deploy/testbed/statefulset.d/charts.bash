@@ -7,14 +7,17 @@ chart_stories=(chart-etcd-io chart-milvus chart-bitnami-8 chart-apisix chart-gro
 story_chart_etcd_io() {
   sed -i 's/kubernetes: {/&connect: direct, /' "$state/quorate.yaml"
   start_bot_and_listen
-  repairs_as_installed wipe data-wiped
+  repairs_as_installed break_by_wipe
   compgen -G "$state/node2/disk/engine/disks/etcd/data/wal/*.wal" >/dev/null || wrong 'the new member has no log in its --wal-dir.'
 }
 
+# Only the Role for repairs lets the bot read the hook's file.
 story_chart_milvus() {
-  expect_no_finding bitnami-deletes-data
+  await finds_about_hook pod-hook-unknown
+  allow_repairs
+  await finds_about_hook ''
   expect "$(answer_to 'check reboot node2')" '^Yes, you can reboot node2'
-  repairs_as_installed wipe data-wiped
+  repairs_as_installed break_by_wipe
 }
 
 # The template is that of Milvus, but this image's hook removes the member.
@@ -22,16 +25,13 @@ story_chart_bitnami_8() {
   local before
   allow_repairs
   before=$(list_pods; list_members)
-  request_plan 'restart member etcd-1'
-  approve_plan
-  [[ $ended != 'done' ]] || wrong 'the plan has run a hook that removes the member.'
-  expect "$answer" 'prestop\.sh'
+  await finds_about_hook bitnami-deletes-data
+  expect_refusal 'restart member etcd-1 because of a test' unsupported-installation
+  expect "$answer" 'hook'
   [[ $(list_pods; list_members) == "$before" ]] || wrong 'a pod was stopped, or a member has lost its id.'
-  [[ $ended != needs-person ]] || follow_run bob "abort $plan"
 }
 
-# The script repairs an empty volume by itself. It hides the crash on a damaged database, and the pod keeps running.
-story_chart_apisix() { repairs_as_installed damage-database "$hidden_crash"; }
+story_chart_apisix() { repairs_as_installed break_by_hidden_crash; }
 
 story_chart_groundhog2k() {
   allow_repairs
@@ -41,13 +41,16 @@ story_chart_groundhog2k() {
   expect "$checked" 'ConfigMap.*etcd-settings|etcd-settings.*ConfigMap'
   ! grep 'replace member. would work' <<<"$checked" || wrong 'check promises a repair without the settings.'
   kubectl apply -f "$work/init/quorate-role.yaml" >/dev/null
-  repairs_as_installed wipe data-wiped
+  repairs_as_installed break_by_wipe
 }
 
 story_chart_cloudpirates() {
-  repairs_as_installed wipe data-wiped
+  repairs_as_installed break_by_wipe
+  local before
+  before=$(list_pods)
   lab break etcd-0 fill-quota >/dev/null
-  await has_no_ready_pod
+  await has_restarted_all "$before"
+  has_no_ready_pod || wrong 'a pod is ready in spite of the alarm.'
   await finds_among quota-exceeded
   expect "$answer" 'outage'
   expect_no_blame_on_slowness
@@ -65,16 +68,22 @@ story_chart_kamaji() {
   expect "$checked" 'publishNotReadyAddresses|not ready'
 }
 
-hidden_crash=down-cause-unknown
+break_by_wipe() { break_for_plan etcd-1 wipe data-wiped; }
 
-repairs_as_installed() { # FAULT CODE
+# Bitnami 12's script repairs an empty volume by itself. It hides the crash on a damaged database, and the pod keeps running.
+break_by_hidden_crash() {
+  break_for_plan etcd-1 damage-database pod-start-script-hangs
+  paste_lines "$(grep -o 'kubectl .* exec .*' <<<"$answer")"
+  expect "$(tail -n 100 "$work/said")" '^panic: '
+}
+
+repairs_as_installed() { # FUNCTION that breaks etcd-1, and waits for its diagnosis
   local before
   allow_repairs
   check_setup
   expect "$checked" '^ *ok .*`replace member` would work'
   expect "$checked" '^ *ok .*`restart members` would work'
-  lab break etcd-1 "$1" >/dev/null
-  await finds "$2"
+  "$1"
   expect "$answer" 'replace member etcd-1'
   expect_pod_names "$answer"
   replace etcd-1
@@ -82,7 +91,7 @@ repairs_as_installed() { # FAULT CODE
   await is_healthy
   before=$(list_pods)
   run_plan 'restart members'
-  [[ -z $(comm -12 <(say "$before") <(list_pods)) ]] || wrong 'a pod was not restarted.'
+  has_restarted_all "$before" || wrong 'a pod was not restarted.'
   # As `helm upgrade` does. It fails if somebody else has taken over a field.
   kubectl apply --server-side --field-manager=helm -f "$state/etcd.yaml" >/dev/null
 }
@@ -96,9 +105,10 @@ check_setup() {
 # A URL, and etcd's own lines, may have the DNS name.
 expect_pod_names() { ! grep -E '(^|[ `])etcd-[0-2]\.etcd' <<<"$1" || wrong 'a pod is called by its DNS name.'; } # TEXT
 
-expect_no_finding() { # CODE, also as a note
+# These findings are notes, which `finds` leaves out.
+finds_about_hook() { # CODE
   diagnose
-  jq -es --arg code "$1" 'all(.[].findings[]?; .code != $code)' "$work/diagnosis.json" >/dev/null || wrong "$1 is a false warning: $answer"
+  [[ $(jq -rs '.[].findings[]?.code | select(test("hook|bitnami"))' "$work/diagnosis.json" | sort -u) == "$1" ]]
 }
 
 expect_no_blame_on_slowness() { ! grep -iw slow <<<"$answer" || wrong 'the diagnosis blames slowness for a full database.'; }

@@ -31,7 +31,7 @@ story_plan_restart() {
   before=$(list_pods)
   run_plan 'restart members'
   tell "restart members took $(run_milliseconds) ms"
-  [[ -z $(comm -12 <(say "$before") <(list_pods)) ]] || wrong 'a pod was not restarted.'
+  has_restarted_all "$before" || wrong 'a pod was not restarted.'
 }
 
 # Once while the pod is being held, and once while it is being deleted.

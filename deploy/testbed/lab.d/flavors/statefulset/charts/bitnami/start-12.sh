@@ -8,12 +8,13 @@ rejected='permanently removed|ID mismatch'
 
 if has_data; then
   echo "$ETCD_NAME has data, and tries whether it is still a member"
-  : >/tmp/trial.log
-  etcd >>/tmp/trial.log 2>&1 &
-  until grep -qE "$accepted|$rejected" /tmp/trial.log; do sleep 1; done
+  trial=$(mktemp)
+  etcd >>"$trial" 2>&1 &
+  until grep -qE "$accepted|$rejected" "$trial"; do sleep 1; done
   kill $! 2>/dev/null
   wait
-  if grep -qE "$rejected" /tmp/trial.log; then join_again; fi
+  if grep -qE "$rejected" "$trial"; then join_again; fi
+  rm "$trial"
 elif [ -n "$(own_id)" ]; then
   join_again
 fi
