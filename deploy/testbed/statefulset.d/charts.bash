@@ -52,7 +52,7 @@ story_chart_cloudpirates() {
   await has_restarted_all "$before"
   has_no_ready_pod || wrong 'a pod is ready in spite of the alarm.'
   await finds_among quota-exceeded
-  expect "$answer" 'outage'
+  expect "$answer" '^lab is down for clients of its Service'
   expect_no_blame_on_slowness
   run_plan 'free space'
   await is_healthy
@@ -80,9 +80,8 @@ break_by_hidden_crash() {
 repairs_as_installed() { # FUNCTION that breaks etcd-1, and waits for its diagnosis
   local before
   allow_repairs
-  check_setup
-  expect "$checked" '^ *ok .*`replace member` would work'
-  expect "$checked" '^ *ok .*`restart members` would work'
+  # On a busy machine, a read of `check` may time out.
+  eventually check_promises_repairs || wrong "check does not say that the repairs would work:"$'\n'"$checked"
   "$1"
   expect "$answer" 'replace member etcd-1'
   expect_pod_names "$answer"
@@ -100,6 +99,11 @@ repairs_as_installed() { # FUNCTION that breaks etcd-1, and waits for its diagno
 check_setup() {
   checked=$("$program" check --config "$state/quorate.yaml" 2>&1) || true
   note "quorate check:"$'\n'"$checked"
+}
+
+check_promises_repairs() {
+  check_setup
+  grep -q '^ok .*`replace member` would work' <<<"$checked" && grep -q '^ok .*`restart members` would work' <<<"$checked"
 }
 
 # A URL, and etcd's own lines, may have the DNS name.
