@@ -19,11 +19,13 @@ public record VersionStep(Version from, Version to, Version oldest) {
         TOO_NEW
     }
 
-    /// Empty if the member is down or runs etcd 2, or its host does not tell which version is installed.
+    /// Empty if the member is down or runs etcd 2, or its host does not tell which version is installed. Also empty for
+    /// a pod: it starts again from the image that it runs, and the tag of that may name another version.
     public static Optional<VersionStep> of(ClusterState seen, Member member, Address host) {
         return seen.health() instanceof ClusterHealth.Clear clear
                         && clear.health().get(member.id()) instanceof ClusterHealth.Healthy healthy
                         && clear.isAll(Generation.V3)
+                        && seen.pod(host).isEmpty()
                 ? seen.facts(host)
                         .flatMap(HostView.Facts::etcdVersion)
                         .map(installed ->

@@ -45,9 +45,10 @@ final class StepResultText {
     private static String describeWork(Action.OnHost work) {
         return switch (work) {
             case PodAction.AddShellContainer _ -> "Added a helper container";
-            case PodAction.HoldPod _ -> "Stopped etcd and held the pod";
+            case PodAction.HoldPod _ -> "Stopped etcd and set the hold";
             case PodAction.StartInPod _ -> "Started etcd in a temporary container";
-            case PodAction.RecreatePod _, PodAction.ReleasePod _ -> "Deleted the held pod to start etcd as usual";
+            case PodAction.RecreatePod _, PodAction.ReleasePod _ ->
+                "Ended the hold with a new pod, and started etcd as usual";
             case PodAction.AbandonVolume abandon -> "Gave up the volume " + abandon.volume();
             case Action.Fence fence -> "Stopped and masked " + fence.unit();
             case Action.StopMember stop -> "Stopped and masked " + stop.unit();

@@ -88,8 +88,10 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
     /// disconnected, and then refuses every add. Each member judges by its own connections, so all are asked.
     private static List<Url> chooseFallbacks(
             Action.OnCluster action, Plan plan, ClusterState seen, ClusterHealth.Clear health) {
-        var mayBeMistaken = action instanceof Action.AddLearner(var url)
-                && plan.steps().stream().anyMatch(step -> step.action().mayRenumber(url.address()));
+        var mayBeMistaken = action.as(Action.AddLearner.class).stream()
+                .map(add -> add.peerUrl().address())
+                .anyMatch(host ->
+                        plan.steps().stream().anyMatch(step -> step.action().mayRenumber(host)));
         if (!mayBeMistaken) {
             return List.of();
         }

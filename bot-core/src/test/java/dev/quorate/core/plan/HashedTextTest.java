@@ -37,6 +37,8 @@ final class HashedTextTest {
             samples(Check.class, flag).forEach(check -> now.add(check + " | " + HashedCheckText.of(check)));
             samples(Action.class, flag).forEach(action -> now.add(action.toString()));
             samples(Undo.class, flag).forEach(undo -> now.add(undo.toString()));
+            samples(PodAction.StartInPod.class, flag)
+                    .forEach(start -> now.add(withoutCommand(start).toString()));
         }
         var pinned = Files.readAllLines(GOLDEN);
         assertThat(now).as("lines that stored plans depend on").containsAll(pinned);
@@ -72,6 +74,18 @@ final class HashedTextTest {
                         .effects()
                         .mayStartEtcd())
                 .isTrue();
+    }
+
+    /// As 0.5.0 has stored it.
+    private static Action withoutCommand(PodAction.StartInPod start) {
+        return new PodAction.StartInPod(
+                start.pod(),
+                start.container(),
+                start.image(),
+                start.peerUrl(),
+                start.variables(),
+                start.flags(),
+                start.rewritesState());
     }
 
     private static <T> Stream<T> samples(Class<T> type, boolean flag) {

@@ -30,8 +30,8 @@ public record KubernetesSettings(
     }
 
     /// The Secret of `tls-secret`, and the CA of `ca-secret`. Without `ca`, `keys` are those of the CA, or of the CA,
-    /// the certificate and its key. With it, they are those of the certificate and its key. If none is named, the usual
-    /// ones apply.
+    /// the certificate and its key. With it, they are those of the certificate and its key. If none is named, the
+    /// usual ones apply.
     public record TlsSecret(String name, List<String> keys, Optional<SecretKey> ca) {
         public static final String USUAL_CA_KEY = "ca.crt";
         public static final String WITH_CLIENT = "SECRET/CA,CERT,KEY";

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.deploy.statefulset.RecordedCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What `quorate check` and `quorate init` say about the repairs of a StatefulSet.
+@Tag("programs")
 final class PodRepairLinesTest {
     private final RecordedCluster cluster = new RecordedCluster("healthy");
 

@@ -52,6 +52,19 @@ final class KubeletProbesTest {
     }
 
     @Test
+    void findsTheFullDatabaseInTheLogWhenTheKillsHaveCostTheQuorum() {
+        var cluster = probing("/health");
+        cluster.etcd.silence(EndpointView.Silence.REFUSED, "etcd-2");
+        cluster.api.replace(
+                "log-etcd-1",
+                cluster.api.recordedAt()
+                        + " {\"level\":\"warn\",\"caller\":\"etcdhttp/health.go:202\",\"msg\":\"serving"
+                        + " /health false due to an alarm\",\"alarm\":\"memberID:1 alarm:NOSPACE \"}\n");
+
+        assertThat(cluster.diagnose().finding(CONSEQUENCE).summary()).contains("the database is full");
+    }
+
+    @Test
     void knowsThatBitnamisHealthCheckNeedsAQuorum() {
         var cluster = new RecordedCluster("liveness")
                 .editContainers(container -> container

@@ -210,6 +210,14 @@ final class PodChartsTest {
     }
 
     @Test
+    void takesNoTagOfAnImageForAnUpgrade() {
+        var cluster = bitnami("healthy").editContainers(container -> container.put("image", "bitnami/etcd:3.6.25-r1"));
+
+        var plan = plan(cluster, "restart members");
+        assertThat(plan.title() + plan.steps()).doesNotContain("3.6.25");
+    }
+
+    @Test
     void printsContainersThatNeedNoRegistryForEtcdsImage() {
         var script = new RecordedCluster("damaged").refuse(REPLACE).script();
 

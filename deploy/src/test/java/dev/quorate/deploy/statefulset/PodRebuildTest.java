@@ -175,11 +175,11 @@ final class PodRebuildTest {
 
     static Stream<Arguments> listMisfits() {
         return Stream.of(
-                misfit("a script of its own", RecordedCluster::useBitnami),
+                misfit("a script starts", RecordedCluster::useBitnami),
                 misfit(
-                        "a script of its own",
+                        "a script starts",
                         cluster -> cluster.setCommand("/scripts/start.sh", "--data-dir=/var/lib/etcd/data")),
-                misfit("a script of its own", cluster -> cluster.setCommand("sh", "-c", "exec etcd")),
+                misfit("a script starts", cluster -> cluster.setCommand("sh", "-c", "exec etcd")),
                 misfit("emptyDir", RecordedCluster::useEmptyDir),
                 misfit("was deleted", RecordedCluster::deleteClaim),
                 misfit("wal-dir", cluster -> cluster.setVariable("ETCD_WAL_DIR", "/wal")),

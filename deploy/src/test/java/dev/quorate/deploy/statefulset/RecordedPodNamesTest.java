@@ -10,11 +10,13 @@ import dev.quorate.core.plan.Plan;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What people read about the recorded pods has their own names.
+@Tag("programs")
 class RecordedPodNamesTest {
     private static final Pattern LONG_NAME = Pattern.compile("(?<!://)etcd-\\d\\.etcd");
 

@@ -2,7 +2,12 @@ package dev.quorate.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.HaltCode;
@@ -11,6 +16,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// What has a code is stored with the same bytes as before there were codes.
@@ -40,5 +46,20 @@ final class StoredFormTest {
                         halt, vote, refused, new Notice.Abridged(halt, ""), new Notice.Timed(refused, List.of())))
                 .map(notice -> json.write("the notice", StoredForm.of(notice)))
                 .noneMatch(body -> body.contains("code") || body.contains("halt"));
+    }
+
+    @Test
+    void a_start_in_a_pod_has_a_command_only_if_it_needs_one() {
+        var actions = new StrictJson<>(Action.class, "the action");
+        var pod = new PodTarget(new Address("etcd-1.etcd"), "store", "etcd-1", "etcd", "quorate-helper-1");
+        var url = new Url("http", "etcd-1.etcd", 2380);
+        var usual = new PodAction.StartInPod(pod, "join-1", "etcd", url, new TreeMap<>(), List.of(), false);
+        var plain = new PodAction.StartInPod(
+                pod, "join-1", "etcd", url, new TreeMap<>(), List.of(), false, List.of("etcd"));
+
+        assertThat(actions.write("the action", usual)).doesNotContain("command");
+        assertThat(List.of(usual, plain))
+                .allSatisfy(start -> assertThat(actions.read("the action", actions.write("the action", start)))
+                        .isEqualTo(start));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate.KubeletProbe;
 import dev.quorate.core.finding.Code;
@@ -31,6 +32,10 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
             "Pods restart for a probe that asks `/health`, `/readyz` or `etcdctl endpoint health`.",
             "Such a probe fails on a sound member while the cluster has no quorum, or the database is full.",
             "Repair the cluster. Afterwards, point the liveness probe at `/livez`.");
+
+    private static final LogPattern FULL_LINE = LogPattern.from(
+                    "etcd v3.6.17 etcdhttp/health.go", "serving /health false due to an alarm.*NOSPACE")
+            .reading("alarm");
 
     /// If the probe's own settings are not known, it is taken to have failed for so long.
     private static final Duration USUAL_PATIENCE = Duration.ofMinutes(1);
@@ -102,12 +107,14 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
     /// The alarm cannot be read without a quorum, and may have been disarmed since. But etcd names it in its log when
     /// it fails a probe, and etcdctl does in its output.
     private boolean wasDatabaseFull() {
-        var alarm = Alarm.Kind.NOSPACE.name();
         var isLogged = pod.host().logLines().stream()
                 .filter(line -> line.at().isAfter(failingSince()))
-                .anyMatch(line -> line.text().contains(alarm) && line.text().contains("health"));
+                .anyMatch(FULL_LINE::matches);
+        var isInOutput = findFailure()
+                .filter(event -> event.message().contains(Alarm.Kind.NOSPACE.name()))
+                .isPresent();
         var isRaised = pod.host().quorum().filter(ClusterHealth.Clear::isFull).isPresent();
-        return findProbe().filter(KubeletProbe::failsWhenFull).isPresent() && (isRaised || isLogged);
+        return findProbe().filter(KubeletProbe::failsWhenFull).isPresent() && (isRaised || isLogged || isInOutput);
     }
 
     /// Whether the pods that ran all the while that the probe failed were too few for a quorum.
