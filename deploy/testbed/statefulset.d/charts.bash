@@ -17,7 +17,7 @@ story_chart_milvus() {
   allow_repairs
   await finds_about_hook ''
   expect "$(answer_to 'check reboot node2')" '^Yes, you can reboot node2'
-  repairs_as_installed break_by_wipe
+  repairs_as_installed break_follower_by_wipe
 }
 
 # The template is that of Milvus, but this image's hook removes the member.
@@ -69,6 +69,20 @@ story_chart_kamaji() {
 }
 
 break_by_wipe() { break_for_plan etcd-1 wipe data-wiped; }
+
+# The first start on an empty volume fails, but leaves a file. Milvus's script then starts etcd with the state `existing`.
+# A new leader would fill that member under its old id. Only a leader that remembers its log makes it crash.
+break_follower_by_wipe() {
+  local id
+  id=$(list_members | awk -F', ' '$3 == "etcd-0" { print $1 }')
+  lab etcdctl etcd-1 move-leader "$id" >/dev/null 2>&1 || true # it fails unless etcd-1 leads
+  write_keys 5
+  lab break etcd-1 wipe >/dev/null
+  await has_logged_lost_entries
+  await finds data-wiped
+}
+
+has_logged_lost_entries() { [[ $(kubectl logs etcd-1 2>&1) == *tocommit* ]]; }
 
 # Bitnami 12's script repairs an empty volume by itself. It hides the crash on a damaged database, and the pod keeps running.
 break_by_hidden_crash() {
