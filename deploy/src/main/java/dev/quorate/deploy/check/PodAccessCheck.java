@@ -39,7 +39,7 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
         for (var why : pod.unread()) {
             lines.add(CheckLine.warn(
                     name + "a diagnosis would be incomplete: " + why,
-                    "compare my Role with the one that `quorate init --statefulset` writes"));
+                    "if that is a missing right, compare my Role with the one that `quorate init` writes"));
         }
         return lines;
     }
