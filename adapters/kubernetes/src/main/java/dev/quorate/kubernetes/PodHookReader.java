@@ -58,9 +58,10 @@ final class PodHookReader {
         if (!read.text().isDone()) {
             return false;
         }
-        return read.text().state() == Future.State.SUCCESS
-                        && read.text().resultNow().isPresent()
-                ? isOnVolume && age.compareTo(MAX_AGE_ON_VOLUME) >= 0
-                : age.compareTo(PAUSE_AFTER_FAILURE) >= 0;
+        if (read.text().state() == Future.State.SUCCESS
+                && read.text().resultNow().isPresent()) {
+            return isOnVolume && age.compareTo(MAX_AGE_ON_VOLUME) >= 0;
+        }
+        return age.compareTo(PAUSE_AFTER_FAILURE) >= 0;
     }
 }

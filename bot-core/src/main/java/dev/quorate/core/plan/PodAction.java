@@ -64,8 +64,8 @@ public sealed interface PodAction extends Action.OnHost {
 
     /// Start etcd once in a held pod, in an ephemeral copy of its container, which is never restarted. After a
     /// failed start, the next `container` has a number appended. `variables` and `flags` override those of etcd.
-    /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell. `command`, unless it is
-    /// empty, takes the place of the container's command and arguments.
+    /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell.
+    /// `command`, unless it is empty, takes the place of the container's command and arguments.
     record StartInPod(
             PodTarget pod,
             String container,

@@ -26,8 +26,8 @@ final class PodAccessCheckTest {
                         "warn  pod etcd-0 of main: The log of etcd-0 cannot be read: no right to pods/etcd-0/log."
                                 + "  - allow `get`"
                                 + " on pods/log in my Role; if that is there, run `quorate diagnose`",
-                        "warn  pod etcd-0 of main: a diagnosis would be incomplete: no right to services/etcd  -"
-                                + " compare my Role with the one that `quorate init --statefulset` writes");
+                        "warn  pod etcd-0 of main: a diagnosis would be incomplete: no right to services/etcd  - if"
+                                + " that is a missing right, compare my Role with the one that `quorate init` writes");
     }
 
     @Test
