@@ -363,6 +363,7 @@ final class PermitRulesTest {
     }
 
     record Running(ContainerShell shell) {
+        @SuppressWarnings("UnnecessaryMethodReference")
         ContainerShell observe() {
             return shell::run;
         }

@@ -34,7 +34,7 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
             findLogFailure(reached, deadline)
                     .ifPresent(why -> lines.add(CheckLine.warn(
                             name + why,
-                            "allow `get` on pods/log in my Role; if that is there, run `quorate diagnose`")));
+                            "if that is a missing right, allow `get` on pods/log in my Role")));
         }
         for (var why : pod.unread()) {
             lines.add(CheckLine.warn(
