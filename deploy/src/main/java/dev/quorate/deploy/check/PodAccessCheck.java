@@ -33,8 +33,7 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
                     name + "I can read it, " + reached.evidence().took().toMillis() + " ms"));
             findLogFailure(reached, deadline)
                     .ifPresent(why -> lines.add(CheckLine.warn(
-                            name + why,
-                            "if that is a missing right, allow `get` on pods/log in my Role")));
+                            name + why, "if that is a missing right, allow `get` on pods/log in my Role")));
         }
         for (var why : pod.unread()) {
             lines.add(CheckLine.warn(

@@ -24,8 +24,8 @@ final class PodAccessCheckTest {
                 .containsExactly(
                         "ok    pod etcd-0 of main: I can read it, 0 ms",
                         "warn  pod etcd-0 of main: The log of etcd-0 cannot be read: no right to pods/etcd-0/log."
-                                + "  - allow `get`"
-                                + " on pods/log in my Role; if that is there, run `quorate diagnose`",
+                                + "  - if that is a missing"
+                                + " right, allow `get` on pods/log in my Role",
                         "warn  pod etcd-0 of main: a diagnosis would be incomplete: no right to services/etcd  - if"
                                 + " that is a missing right, compare my Role with the one that `quorate init` writes");
     }
