@@ -148,7 +148,7 @@ class PodStepsTest {
         var faults = Stream.of(Kind.POWER_OFF.on(OTHER), fault.on(1))
                 .map(one -> new TimedFault(Moment.HALTED, 0, one))
                 .toList();
-        var stop = Optional.of(new Night.Stop(50, "resume"));
+        var stop = Optional.of(new Night.Stop(45, "resume"));
         var night = toNight(new Task(Operation.RESTART_ONE, REPAIRED), faults, stop, "abort");
         try (var stage = new PodStage(night)) {
             var verdict = Operator.play(night, stage);
