@@ -96,6 +96,11 @@ public record PodFacts(
                 .isPresent();
     }
 
+    /// How etcd's container ended the last time.
+    public Optional<Exited> lastExit() {
+        return status.flatMap(now -> now.state() instanceof Exited exit ? Optional.of(exit) : now.lastExit());
+    }
+
     /// Whether a Service sends clients to it.
     public boolean isReady() {
         return status.filter(now -> now.isReady() && now.deleted().isEmpty()).isPresent();

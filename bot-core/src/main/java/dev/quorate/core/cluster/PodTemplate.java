@@ -156,6 +156,11 @@ public record PodTemplate(
         return ExecStartArguments.expandVariables(command, environment);
     }
 
+    /// Whether a variable of Bitnami's scripts is on, in any of the spellings that they take.
+    public boolean isSwitchedOn(String variable) {
+        return setting(variable).orElse("").matches("(?i)yes|true|1");
+    }
+
     public boolean isHeld() {
         return image.equals(HELD_IMAGE);
     }

@@ -36,12 +36,9 @@ public record StartScript(PodFacts pod, List<LogLine> log) {
         if (!pod.template().isStartedByBitnami() || hasHandedOver()) {
             return Optional.empty();
         }
-        var exit = pod.status()
-                .flatMap(status ->
-                        status.state() instanceof PodFacts.Exited ended ? Optional.of(ended) : status.lastExit());
         return findRunStart()
                 .flatMap(since -> findHang(since, now))
-                .or(() -> exit.flatMap(last -> findHang(last.started(), last.ended())));
+                .or(() -> pod.lastExit().flatMap(last -> findHang(last.started(), last.ended())));
     }
 
     private Optional<LogLine> findHang(Instant from, Instant until) {
@@ -56,7 +53,7 @@ public record StartScript(PodFacts pod, List<LogLine> log) {
     /// With `BITNAMI_DEBUG` the script shows what its own starts of etcd log. etcd soon pushes the script's lines out
     /// of the part of the log that is read.
     private boolean hasHandedOver(List<LogLine> lines) {
-        var isVerbose = pod.template().setting("BITNAMI_DEBUG").orElse("").matches("(?i)yes|true|1");
+        var isVerbose = pod.template().isSwitchedOn("BITNAMI_DEBUG");
         var ofEtcd = lines.stream()
                 .filter(line -> LINE_OF_ETCD.matcher(line.text()).lookingAt())
                 .count();

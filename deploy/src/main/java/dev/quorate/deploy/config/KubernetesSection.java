@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.deploy.config.KubernetesSettings.Route;
@@ -50,7 +51,7 @@ final class KubernetesSection {
                 readTls(section, cluster),
                 section.find("password-secret").map(secret -> readLogin(secret, cluster)),
                 Optional.of(section.readOptional("helper-image", KubernetesSection::readImage)
-                        .orElse(KubernetesSettings.USUAL_HELPER_IMAGE)));
+                        .orElse(PodRepairFacts.DEFAULT_HELPER_IMAGE)));
     }
 
     /// The first label of an endpoint says which pod a port-forward goes to.
@@ -70,7 +71,7 @@ final class KubernetesSection {
     }
 
     private static String readImage(YamlField field) {
-        var image = field.asText(KubernetesSettings.USUAL_HELPER_IMAGE);
+        var image = field.asText(PodRepairFacts.DEFAULT_HELPER_IMAGE);
         if (!IMAGE.matcher(image).matches()) {
             throw field.error("not the name of an image; write one like registry.example.com/busybox:1.37");
         }

@@ -1,6 +1,5 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.kubernetes.SecretKey;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
@@ -19,8 +18,6 @@ public record KubernetesSettings(
         Optional<TlsSecret> tls,
         Optional<SecretLogin> login,
         Optional<String> helperImage) {
-    public static final String USUAL_HELPER_IMAGE = PodRepairFacts.DEFAULT_HELPER_IMAGE;
-
     private static final String KEY = "([\\w.-]{1,253})";
 
     /// How etcd's port is reached.

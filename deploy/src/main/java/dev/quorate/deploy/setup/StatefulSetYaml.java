@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorate.deploy.config.KubernetesSettings;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.deploy.wiring.KubernetesConnection;
 import java.util.function.BiConsumer;
 
@@ -23,7 +23,7 @@ record StatefulSetYaml(BiConsumer<String, String> append) {
                                 "Without this, the bot uses the kubeconfig's current context."));
         settings.container().ifPresent(container -> writeKey("container", container, "etcd's container."));
         append.accept(
-                "      # helper-image: " + KubernetesSettings.USUAL_HELPER_IMAGE,
+                "      # helper-image: " + PodRepairFacts.DEFAULT_HELPER_IMAGE,
                 "A repair adds a container with this image to the pod.");
         if (KubernetesConnection.isTls(found.layout())) {
             settings.tls().ifPresent(tls -> {

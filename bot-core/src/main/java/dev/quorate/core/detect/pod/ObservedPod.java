@@ -190,11 +190,8 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                         status.state() instanceof PodFacts.Waiting waiting ? Optional.of(waiting) : Optional.empty());
     }
 
-    /// How etcd's container ended the last time.
     Optional<PodFacts.Exited> lastExit() {
-        return facts.status()
-                .flatMap(status ->
-                        status.state() instanceof PodFacts.Exited exit ? Optional.of(exit) : status.lastExit());
+        return facts.lastExit();
     }
 
     /// Returns the exit code of etcd's container as evidence, if it has ended lately.

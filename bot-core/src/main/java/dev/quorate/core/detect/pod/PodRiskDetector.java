@@ -148,8 +148,7 @@ public final class PodRiskDetector implements Detector {
     }
 
     private static Optional<Finding> detectDisasterRecovery(ObservedPod pod) {
-        if (!pod.template().isBitnami()
-                || !pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1")) {
+        if (!pod.template().isBitnami() || !pod.template().isSwitchedOn("ETCD_DISASTER_RECOVERY")) {
             return Optional.empty();
         }
         var finding = SCRIPTS_DELETE_DATA

@@ -98,8 +98,7 @@ public record PreStopHook(ObservedPod pod) {
                 .collect(Collectors.joining("\n"))
                 .replace("\\\n", " ")
                 .replaceAll("([|&])\n", "$1 ");
-        var isSwitchedOff = lines.contains(SWITCH)
-                && pod.template().setting(SWITCH).orElse("").matches("(?i)yes|true|1");
+        var isSwitchedOff = lines.contains(SWITCH) && pod.template().isSwitchedOn(SWITCH);
         if (isSwitchedOff
                 || lines.lines()
                         .takeWhile(line -> !line.matches("exit( \\d+)?"))
