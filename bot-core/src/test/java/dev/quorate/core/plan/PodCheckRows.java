@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 /// The rows of [CheckTest] for the pod of member 2.
 final class PodCheckRows {
     private static final PodTarget POD = new PodTarget(Scene.address(2), "store", "etcd-1", "etcd", "quorate-helper-1");
+    private static final String DATA = "/var/lib/etcd";
     private static final long QUOTA = 2L << 30;
     private static final PodFacts.State RUNS = new PodFacts.Running(Scene.AT);
     private static final PodFacts.State WAITS = new PodFacts.Waiting("ErrImagePull", "");
@@ -26,6 +27,7 @@ final class PodCheckRows {
     static Stream<Arguments> all() {
         var helperRuns = new PodCheck.ShellContainerRuns(POD);
         var held = new PodCheck.Held(POD);
+        var noData = new HostCheck.NoData(POD.host(), DATA);
         var recreated = new PodCheck.Recreated(POD, Scene.peer(2));
         var abandoned = new PodCheck.Abandoned(POD, "old", "old");
         var hasNewVolume = new PodCheck.HasNewVolume(POD, "old");
@@ -49,6 +51,8 @@ final class PodCheckRows {
                 Arguments.of("not ready", new PodCheck.Ready(POD), usual("new", WAITS), "not", "is not ready"),
                 Arguments.of("ready", new PodCheck.Ready(POD), usual("new", RUNS), "holds", "is ready"),
                 Arguments.of("script runs", new PodCheck.ScriptEnded(POD), usual("new", RUNS), "not", "start script"),
+                Arguments.of("old id is left", noData, withOnly("member_id"), "not", "still contains member_id"),
+                Arguments.of("old id is aside", noData, withOnly("member_id.quorate-1"), "holds", "no active member"),
                 Arguments.of("released", new PodCheck.Released(POD), usual("new", WAITS), "holds", "not held"),
                 Arguments.of("not released", new PodCheck.Released(POD), held(true, ENDED), "not", "is held"),
                 Arguments.of("recreated", recreated, usual("new", RUNS), "holds", "answers"),
@@ -67,6 +71,14 @@ final class PodCheckRows {
             host.wal = Optional.of(new HostView.WalIdentity(Scene.id(owner), Scene.CLUSTER));
             host.database = Optional.of(
                     new DatabaseEnd(revision, 100).withMembers(members).withSize(bytes));
+        });
+    }
+
+    private static Scene withOnly(String entry) {
+        return held(true, ENDED).host(2, host -> {
+            host.dataPath = DATA;
+            host.entries.clear();
+            host.entries.add(entry);
         });
     }
 

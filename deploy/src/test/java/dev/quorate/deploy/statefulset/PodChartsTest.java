@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -95,6 +96,18 @@ final class PodChartsTest {
                         .put("name", "conf")
                         .put("mountPath", "/opt/bitnami/etcd/conf/")
                         .put("subPath", "conf"));
+    }
+
+    @Test
+    void removesNoMemberWhileBitnamisScriptsCouldStillRestartIt() {
+        var plain = new RecordedCluster("healthy").allowRepairs();
+        var scripted = bitnami("healthy");
+        plain.etcd.diverge(MIDDLE);
+        scripted.etcd.diverge(MIDDLE);
+
+        assertThat(plain.plan(REPLACE)).isInstanceOf(Plan.class);
+        assertThat(scripted.refuse(REPLACE).script())
+                .containsSubsequence(PodTemplate.HELD_IMAGE + "\"}]}}'", "member remove");
     }
 
     @Test

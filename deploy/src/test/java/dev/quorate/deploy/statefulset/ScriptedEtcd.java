@@ -49,6 +49,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private List<Alarm> alarms = List.of();
     private List<Snapshot> snapshots = List.of();
     private Vitals vitals = Vitals.NONE;
+    private String divergent = "";
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -84,6 +85,11 @@ final class ScriptedEtcd implements SnapshotReader {
     void list(String pod, boolean isLearner) {
         var peer = new Url("https", endpointOf(pod).host(), 2380);
         members.put(pod, new Member(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
+    }
+
+    /// This member holds other data than the rest.
+    void diverge(String pod) {
+        divergent = pod;
     }
 
     void raise(Alarm.Kind kind) {
@@ -146,7 +152,7 @@ final class ScriptedEtcd implements SnapshotReader {
 
     @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
-        return new DataHash.Hashed(revision, 0, 1);
+        return new DataHash.Hashed(revision, 0, PodHosts.podOf(endpoint).equals(divergent) ? 2 : 1);
     }
 
     @Override
