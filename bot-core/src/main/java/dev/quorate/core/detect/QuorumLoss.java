@@ -285,7 +285,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var survivor = source.rankSurvivors().stream()
                 .filter(isUnfit.negate())
                 .findFirst()
-                .or(this::findUnreadPod);
+                .or(() -> source.unreadPods().stream().findFirst());
         var reach = source.findBetterRestore(survivor);
         if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
@@ -342,14 +342,6 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         new RebuildSource(seen)
                                 .restoreCommand(choice.afterLoss().orElseThrow()),
                         Cure.Turn.INSTEAD));
-    }
-
-    /// The volume of a pod is not read, so one whose etcd is silent may have the data.
-    private Optional<Address> findUnreadPod() {
-        return seen.voterHosts().stream()
-                .filter(host ->
-                        seen.pod(host).isPresent() && Copy.on(host, seen).isEmpty() && !lacksData(host))
-                .findFirst();
     }
 
     private boolean isOn(Copy.Timeline side, Address host) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -47,8 +48,12 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear) {
-            return Remedy.byHand("The cluster has its quorum, so there is nothing to recover.");
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            return Remedy.byHand(
+                    new Copies(seen, health).lost().isEmpty()
+                            ? "The cluster has its quorum, so there is nothing to recover."
+                            : "Restore nothing yet, because a pod that is down may have the lost writes. Copy its"
+                                    + " volume.");
         }
         var advice = new PodAdvice(seen);
         return advice.forPod(ask.target("X"), one -> advice.rebuild(ask).recover(one.pod()));

@@ -122,6 +122,14 @@ record LostDataFinding(Copies copies, Sighting then) {
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private List<Cure> adviseRecovery() {
         var seen = seen();
+        var source = new RebuildSource(seen);
+        var unread = source.unreadPods();
+        if (!unread.isEmpty() && copies.unique().isEmpty()) {
+            return List.of(new Cure.Command(
+                    "I have not read the volume of " + unread.getFirst() + ", which may still have the lost writes."
+                            + " A recovery reads it first, and stops the cluster only if it has them.",
+                    source.recoverCommand(unread.getFirst())));
+        }
         // Revisions do not rank the data of several losses.
         var furthest = findSnapshotsAhead().stream()
                 .findFirst()

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.pod.ObservedPod;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,6 +53,14 @@ public record RebuildSource(ClusterState seen) {
                 .filter(host -> !seen.isRetired(host) && !away.contains(host) && mayHaveData(host))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen));
+    }
+
+    /// The pods whose volumes may hold a better copy than any that is known. Only a recovery can read them.
+    public List<Address> unreadPods() {
+        return ObservedPod.all(seen)
+                .filter(ObservedPod::mayHaveUnreadData)
+                .map(pod -> pod.host().address())
+                .toList();
     }
 
     private boolean mayHaveData(Address host) {

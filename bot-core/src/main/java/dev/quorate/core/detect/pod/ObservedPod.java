@@ -3,11 +3,15 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -153,6 +157,37 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                         .isPresent());
         return (isNodeLost() || hasNoNode)
                 && facts.claim().flatMap(PodFacts.Claim::volume).isPresent();
+    }
+
+    /// Whether its node and its volume are there, so that a helper container can read its data.
+    public boolean canRunHelper() {
+        var isSetUp = hasRun()
+                || facts.repair().containers().stream().anyMatch(PodRepairFacts.Ephemeral::isRunning)
+                || (isHeld()
+                        && waiting()
+                                .filter(state -> state.reason().equals("InvalidImageName"))
+                                .isPresent());
+        return isSetUp && !isNodeLost() && !isTerminating();
+    }
+
+    /// Whether its volume may hold the best copy: nobody has read it, and its etcd neither answers nor has called it
+    /// empty or damaged. Data that the others reject counts, because it may be they who have lost theirs.
+    public boolean mayHaveUnreadData() {
+        return host.data().isEmpty()
+                && Copy.on(host.address(), seen()).isEmpty()
+                && !isReportedEmpty()
+                && DownPodDetector.findCause(this)
+                        .filter(DamagedDataCause::barsRecovery)
+                        .isEmpty();
+    }
+
+    /// Whether its etcd is down, and has shown that it found no data.
+    public boolean isReportedEmpty() {
+        return !host.isUp()
+                && DownPodDetector.findCause(this)
+                        .map(Finding::code)
+                        .filter(List.of(WipedDataCause.DATA_WIPED, EmptyStartCause.VOTES_EMPTY)::contains)
+                        .isPresent();
     }
 
     /// Whether a plan or the printed commands have stopped etcd's container.
