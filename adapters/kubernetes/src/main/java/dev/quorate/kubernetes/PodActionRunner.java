@@ -82,6 +82,11 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.AddShellContainer add -> judgeHelper(add);
             case PodAction.HoldPod _ -> requireHelper(target.helper()).or(() -> isHeld ? DONE : SEND);
             case PodAction.StartInPod start -> requireHelper(target.helper()).or(() -> judgeStart(start));
+            case PodAction.HoldLostPod hold ->
+                pod.uid().equals(hold.podUid()) ? (isHeld ? DONE : SEND) : refuseOtherPod();
+            case PodAction.RunRestoreTool run ->
+                requireHelper(target.helper()).or(() -> pod.hasContainer(run.container()) ? DONE : SEND);
+            case PodAction.DiscardSnapshot _ -> refuse("no plan has sent a snapshot to " + pod.name());
             case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);

@@ -36,7 +36,9 @@ final class PodChanger {
         var patches = new PodPatches(pod);
         switch (action) {
             case PodAction.AddShellContainer add -> patch(patches.addHelper(add, requireVolume()));
-            case PodAction.HoldPod _ -> hold(patches);
+            case PodAction.HoldPod _, PodAction.HoldLostPod _ -> hold(patches);
+            case PodAction.RunRestoreTool run -> patch(patches.runTool(run, requireVolume()));
+            case PodAction.DiscardSnapshot _ -> throw new IllegalArgumentException("a script does that");
             case PodAction.StartInPod start -> {
                 // Without its volume, etcd would join with data that ends with the container.
                 requireVolume();

@@ -52,7 +52,16 @@ record PodPatches(PodObject pod) {
 
     Patch addHelper(PodAction.AddShellContainer action, PodTemplate.Volume data) {
         var helper = copyOfEtcd(List.of("securityContext"), action.pod().helper(), action.image());
-        helper.putArray("command").add("sh").add("-c").add(IDLE);
+        return addOnVolume(helper, List.of("sh", "-c", IDLE), data);
+    }
+
+    Patch runTool(PodAction.RunRestoreTool action, PodTemplate.Volume data) {
+        var tool = copyOfEtcd(List.of("securityContext", "imagePullPolicy"), action.container(), action.image());
+        return addOnVolume(tool, action.command(), data);
+    }
+
+    private Patch addOnVolume(ObjectNode helper, List<String> command, PodTemplate.Volume data) {
+        command.forEach(helper.putArray("command")::add);
         helper.putArray("volumeMounts").addObject().put("name", data.name()).put("mountPath", data.mountPath());
         adoptImageUser(helper);
         return add(helper);

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.SpaceCheck;
+import dev.quorate.core.plan.VolumeCheck;
 import java.util.Optional;
 
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its check,
@@ -76,6 +77,11 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case PodAction.AddShellContainer on -> onHost(on, "Add a helper container", StepRole.STOP);
             case PodAction.HoldPod on -> onHost(on, "Hold the pod", StepRole.STOP);
             case PodAction.AbandonVolume on -> onHost(on, "Delete its claim and its pod", StepRole.STOP);
+            case PodAction.HoldLostPod on -> onHost(on, "Hold the pod", StepRole.STOP);
+            case PodAction.RunRestoreTool on -> onHost(on, "Run " + on.restore().program(), StepRole.RESTORE);
+            case PodAction.DiscardSnapshot on -> onHost(on, "Delete the uploaded snapshot", StepRole.TIDY);
+            case PodAction.StartInPod on
+            when on.forcesNewCluster() -> onHost(on, "Start as the only member", StepRole.ALONE);
             case PodAction.StartInPod on -> onHost(on, "Start", StepRole.START);
             case PodAction.RecreatePod on -> onHost(on, "Recreate the pod", StepRole.START);
             case PodAction.ReleasePod on -> onHost(on, "Recreate the pod", StepRole.START);
@@ -129,6 +135,9 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Test a write", StepRole.LOOK);
             case DataCheck.SameData _ -> withoutHost("Compare all members' data", StepRole.LOOK);
             case DataCheck.Covered(var host) -> onHost(host.value(), "Compare its data", StepRole.LOOK);
+            case VolumeCheck.EnoughSpace _ -> withoutHost("Check the free space", StepRole.LOOK);
+            case VolumeCheck.UsableSource check -> onHost(check.host().value(), "Read its volume", StepRole.LOOK);
+            case VolumeCheck.NothingNewer _ -> withoutHost("Look for newer data", StepRole.LOOK);
             case PodCheck.HasNewVolume(var pod, _) ->
                 onHost(pod.host().value(), "Wait for a new volume", StepRole.LOOK);
             case HostCheck.RestartsFromLog check ->

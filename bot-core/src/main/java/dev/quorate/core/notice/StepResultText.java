@@ -46,6 +46,9 @@ final class StepResultText {
         return switch (work) {
             case PodAction.AddShellContainer _ -> "Added a helper container";
             case PodAction.HoldPod _ -> "Stopped etcd and set the hold";
+            case PodAction.HoldLostPod _ -> "Set the hold";
+            case PodAction.RunRestoreTool run -> "Ran " + run.restore().program() + " in a temporary container";
+            case PodAction.DiscardSnapshot _ -> "Deleted the uploaded snapshot";
             case PodAction.StartInPod _ -> "Started etcd in a temporary container";
             case PodAction.RecreatePod _, PodAction.ReleasePod _ ->
                 "Ended the hold with a new pod, and started etcd as usual";

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Effects.Fact;
 import dev.quorate.core.plan.Effects.Lifecycle;
 import dev.quorate.core.plan.Effects.Pace;
 import dev.quorate.core.plan.Effects.Via;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -516,6 +517,24 @@ public sealed interface Action {
         /// Returns the name of the database that `SetAside` has moved with this suffix.
         public static String databaseAside(String suffix) {
             return SET_ASIDE_PREFIX + suffix + DATABASE_SUFFIX;
+        }
+
+        /// Where the tool writes. `member` is moved out of there once it is whole.
+        public String stagingDirectory() {
+            return dataDirectory + "/.restored-" + token;
+        }
+
+        /// Returns the arguments with which the tool restores into this directory.
+        public List<String> arguments(String directory) {
+            var words = new ArrayList<>(List.of("snapshot", "restore", dataDirectory + "/" + snapshotName));
+            fromAside().ifPresent(_ -> words.add("--skip-hash-check"));
+            words.addAll(List.of("--name", memberName, "--initial-cluster", initialCluster));
+            words.addAll(List.of("--initial-cluster-token", token));
+            words.addAll(List.of("--initial-advertise-peer-urls", peerUrl.toString(), "--data-dir", directory));
+            if (bump > 0) {
+                words.addAll(List.of("--bump-revision", Long.toString(bump), "--mark-compacted"));
+            }
+            return words;
         }
 
         /// Returns the directory that was set aside, if its database is the source. Unlike a snapshot, a database ends

@@ -18,7 +18,8 @@ public sealed interface Check
                 PodCheck,
                 RecoveryCheck,
                 RestartCheck,
-                SpaceCheck {
+                SpaceCheck,
+                VolumeCheck {
     /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
     /// because a digest covers `HashedCheckText` instead.
     String words();

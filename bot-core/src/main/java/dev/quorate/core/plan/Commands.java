@@ -85,7 +85,7 @@ public final class Commands {
                 run.units().stream()
                         .map(unit -> systemctlShow(run.host(), escapeForSshShell(unit), "ActiveState"))
                         .toList();
-            case CureCheck.OwnedBy _, CertificateCheck _ -> List.of();
+            case CureCheck.OwnedBy _, CertificateCheck _, VolumeCheck _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.pingCommand());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);
@@ -240,11 +240,7 @@ public final class Commands {
     private static List<String> restoreCommands(Action.RestoreData made) {
         var data = made.dataDirectory();
         var fresh = data + "/restored";
-        var restore = restoreProgram(made) + " snapshot restore " + data + "/" + made.snapshotName()
-                + (made.fromAside().isPresent() ? " --skip-hash-check" : "") + " --name " + made.memberName()
-                + " --initial-cluster " + made.initialCluster() + " --initial-cluster-token " + made.token()
-                + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
-                + (made.bump() > 0 ? " --bump-revision " + made.bump() + " --mark-compacted" : "");
+        var restore = restoreProgram(made) + " " + String.join(" ", made.arguments(fresh));
         var chown = "chown -R " + made.owner() + " " + fresh;
         return asRoot(made.host(), restore, chown, "mv -T " + fresh + "/member " + data + "/member");
     }

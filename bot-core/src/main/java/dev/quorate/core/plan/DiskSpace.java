@@ -19,4 +19,9 @@ public final class DiskSpace {
     public static long forCopy(long memberBytes) {
         return memberBytes + SPARE_BYTES;
     }
+
+    /// Returns the maximum database size of a member whose files take `memberBytes`.
+    public static long databaseIn(long memberBytes) {
+        return Math.max(0, memberBytes - LOG_BYTES);
+    }
 }

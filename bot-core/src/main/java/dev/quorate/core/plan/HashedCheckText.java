@@ -18,7 +18,7 @@ final class HashedCheckText {
             case RestartCheck _ -> "";
             case CureCheck _ -> "";
             case CertificateCheck _ -> "";
-            case PodCheck _ -> "";
+            case PodCheck _, VolumeCheck _ -> "";
         };
     }
 

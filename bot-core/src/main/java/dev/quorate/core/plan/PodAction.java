@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// A change of one pod of a StatefulSet, through the API of Kubernetes. None changes the StatefulSet.
 ///
@@ -62,6 +63,38 @@ public sealed interface PodAction extends Action.OnHost {
         }
     }
 
+    /// Hold a pod in which no helper can run, so that its etcd does not start when its node or its volume is back.
+    record HoldLostPod(PodTarget pod, String podUid) implements PodAction {
+        @Override
+        public Effects effects() {
+            return effectsOf(this, new Change.None(), Pace.PROMPT, new Lifecycle.Stopped());
+        }
+    }
+
+    /// Run the tool of `restore` in an ephemeral container of etcd's `image`, which may have no shell. It writes beside
+    /// the member's data, so etcd may still run. `restore` itself then only moves the result into place.
+    record RunRestoreTool(PodTarget pod, String container, String image, Action.RestoreData restore)
+            implements PodAction {
+        @Override
+        public Effects effects() {
+            return effectsOf(this, new Change.None(), Pace.COPIES_DATA, new Lifecycle.Untouched());
+        }
+
+        public List<String> command() {
+            return Stream.concat(Stream.of(restore.program()), restore.arguments(restore.stagingDirectory()).stream())
+                    .toList();
+        }
+    }
+
+    /// Delete the snapshot that was sent for `restore`, and what RunRestoreTool has made of it. A volume is small, and
+    /// has no shell with which a person could do that.
+    record DiscardSnapshot(PodTarget pod, Action.RestoreData restore) implements PodAction {
+        @Override
+        public Effects effects() {
+            return Effects.ofFileChange(host());
+        }
+    }
+
     /// Start etcd once in a held pod, in an ephemeral copy of its container, which is never restarted. After a
     /// failed start, the next `container` has a number appended. `variables` and `flags` override those of etcd.
     /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell.
@@ -106,7 +139,13 @@ public sealed interface PodAction extends Action.OnHost {
         public Effects effects() {
             var started = new Lifecycle.Started(container, peerUrl);
             var startable = new Need.Startable(host(), peerUrl);
-            return effectsOf(this, new Change.Start(peerUrl), Pace.RECEIVES_DATA, started, startable);
+            return forcesNewCluster()
+                    ? effectsOf(this, new Change.StandAlone(peerUrl), Pace.LOADS_DATA, started, startable)
+                    : effectsOf(this, new Change.Start(peerUrl), Pace.RECEIVES_DATA, started, startable);
+        }
+
+        public boolean forcesNewCluster() {
+            return "true".equals(variables.get("ETCD_FORCE_NEW_CLUSTER")) || flags.contains("--force-new-cluster=true");
         }
     }
 

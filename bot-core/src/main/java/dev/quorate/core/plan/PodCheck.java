@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StartScript;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
@@ -59,6 +60,52 @@ public sealed interface PodCheck extends Check {
                 }
                 return new StatefulSetPod(facts).stopped() ? Verdict.holds(words()) : notYet(facts);
             });
+        }
+    }
+
+    /// The pod has the image of a hold, whether or not its kubelet knows that. One that is on its way out starts
+    /// nothing either.
+    record HoldSet(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return pod.name() + " is held";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> facts.template().isHeld() || facts.liveUid().isEmpty()
+                            ? Verdict.holds("etcd cannot start in the present pod " + pod.name())
+                            : notYet(facts));
+        }
+    }
+
+    /// This ephemeral container has ended with the code 0.
+    record Completed(PodTarget pod, String container) implements PodCheck {
+        @Override
+        public String words() {
+            return "the container " + container + " of " + pod.name() + " has succeeded";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> facts.repair()
+                            .find(container)
+                            .map(this::checkExit)
+                            .orElseGet(() -> Verdict.not(pod.name() + " has no container " + container)));
+        }
+
+        private Verdict checkExit(PodRepairFacts.Ephemeral tool) {
+            return tool.state() instanceof PodFacts.Exited exit && exit.code() == 0
+                    ? Verdict.holds(words())
+                    : new Verdict.Not(
+                            "the container " + container + " " + StatefulSetPod.describe(tool.state()),
+                            tool.hasEnded());
         }
     }
 

@@ -16,7 +16,12 @@ final class PodCommands {
             case PodAction.AddShellContainer add ->
                 List.of("# add the ephemeral container " + pod.helper() + " to " + pod.name() + ": the image "
                         + add.image() + ", with etcd's user and its data volume");
-            case PodAction.HoldPod _ ->
+            case PodAction.RunRestoreTool run ->
+                List.of("# add the ephemeral container " + run.container() + " to " + pod.name() + ": "
+                        + String.join(" ", run.command()));
+            case PodAction.DiscardSnapshot(_, var restore) ->
+                List.of(inHelper(pod) + "rm -rf " + restore.stagingDirectory());
+            case PodAction.HoldPod _, PodAction.HoldLostPod _ ->
                 List.of(kubectl(
                         pod, "set image pod/" + pod.name() + " " + pod.container() + "=" + PodTemplate.HELD_IMAGE));
             case PodAction.StartInPod start ->

@@ -57,6 +57,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         var live = marked.filter(pod -> pod.deleted.isEmpty());
         return switch (action) {
             case PodAction.AddShellContainer add -> addHelper(add);
+            case PodAction.HoldLostPod _, PodAction.RunRestoreTool _, PodAction.DiscardSnapshot _ -> refuseOtherPod();
             case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);

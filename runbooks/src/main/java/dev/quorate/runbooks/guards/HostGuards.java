@@ -74,11 +74,6 @@ public final class HostGuards {
         return checkSpace(databaseBytes());
     }
 
-    /// Returns the maximum database size of a member whose files take `memberBytes`.
-    public static long databaseBytes(long memberBytes) {
-        return Math.max(0, memberBytes - DiskSpace.LOG_BYTES);
-    }
-
     /// Checks that there is space for a copy of the member's data next to it. etcd 2 also writes a backup there, which
     /// has its own log segment.
     public Optional<Refusal> checkSpaceForCopy(Generation generation) {

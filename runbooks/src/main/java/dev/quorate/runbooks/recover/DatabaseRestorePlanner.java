@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -19,7 +20,6 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -85,7 +85,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         .map(DataTimes::written)
                         .orElse(cluster.seen().at()),
                 revision(),
-                HostGuards.databaseBytes(facts.memberBytes()),
+                DiskSpace.databaseIn(facts.memberBytes()),
                 true,
                 true);
     }

@@ -13,6 +13,7 @@ import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
@@ -104,7 +105,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
     private long databaseBytes() {
-        return HostGuards.databaseBytes(chosen.place().facts().memberBytes());
+        return DiskSpace.databaseIn(chosen.place().facts().memberBytes());
     }
 
     private Plan plan(UnitOverrides forced, List<JoinSteps> joining) {

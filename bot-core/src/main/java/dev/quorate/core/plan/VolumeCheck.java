@@ -1,0 +1,148 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What planning decides on hosts, and only a run can decide for pods, whose volumes are not read before an approval.
+/// A pod that fails such a check stays held, so the next plan knows its data and says on its card what is lost.
+public sealed interface VolumeCheck extends Check {
+
+    /// The volumes take the backup of the survivor, and the data of the new members. `databaseBytes` counts only
+    /// without a survivor.
+    record EnoughSpace(Optional<Address> survivor, List<Address> newMembers, long databaseBytes)
+            implements VolumeCheck {
+        public EnoughSpace {
+            newMembers = List.copyOf(newMembers);
+        }
+
+        @Override
+        public String words() {
+            return "each volume has enough free space";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var survivorBytes = survivor.flatMap(seen::facts).map(HostView.Facts::memberBytes);
+            var forMember =
+                    DiskSpace.forMember(survivorBytes.map(DiskSpace::databaseIn).orElse(databaseBytes));
+            var verdicts = Stream.concat(
+                    survivor.stream().map(host -> checkSpace(seen, host, DiskSpace.forCopy(survivorBytes.orElse(0L)))),
+                    newMembers.stream().map(host -> checkSpace(seen, host, forMember)));
+            return requireAll(verdicts, words());
+        }
+
+        private static Verdict checkSpace(ClusterState seen, Address host, long needed) {
+            return VerdictFactory.checkDataDir(seen, host, _ -> {
+                var free = seen.facts(host).orElseThrow().freeBytes();
+                return VerdictFactory.holdsIf(
+                        free >= needed,
+                        "the volume of " + host + " has " + Amounts.bytes(free) + " free, and needs "
+                                + Amounts.bytes(needed) + ". Enlarge its claim, or delete old backups on it");
+            });
+        }
+    }
+
+    /// The volume has the intact data of a voter of this cluster. `revision` is what a restore would bring back, and
+    /// the data is not certainly behind that.
+    record UsableSource(Address host, ClusterId cluster, long revision) implements VolumeCheck {
+        @Override
+        public String words() {
+            return host + " has intact data of this cluster, and no backup is newer";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return VerdictFactory.checkDataDir(seen, host, data -> {
+                if (data.wal().isEmpty() || data.damaged()) {
+                    return halt("the volume of " + host
+                            + (data.damaged() ? " has a damaged write-ahead log" : " has no etcd data"));
+                }
+                return data.end().isEmpty() || data.database().isEmpty()
+                        ? VerdictFactory.reportUnreadRevision(host)
+                        : checkCopy(
+                                seen,
+                                data.wal().get(),
+                                data.database().get(),
+                                Copy.of(data, seen.lineage()).orElseThrow());
+            });
+        }
+
+        private Verdict checkCopy(ClusterState seen, HostView.WalIdentity wal, DatabaseEnd database, Copy copy) {
+            if (!wal.cluster().equals(cluster)) {
+                return halt("the data on " + host + " belongs to cluster " + wal.cluster() + ", not to " + cluster);
+            }
+            if (copy.isEmpty() || copy.timeline() == Copy.Timeline.CURRENT) {
+                return halt(host + " has " + copy.words() + ", and none of the data that the cluster has lost");
+            }
+            var isVoter = database.members().stream().anyMatch(one -> one.id().equals(wal.member()) && !one.learner());
+            if (!isVoter) {
+                return halt("the data on " + host + " is not that of a voting member");
+            }
+            return Copy.atRevision(Optional.of(cluster), revision, seen.lineage())
+                            .isAheadOf(copy)
+                    ? halt(host + " has only " + copy.words() + ", and I can restore revision " + revision)
+                    : Verdict.holds(host + " has " + copy.words());
+        }
+    }
+
+    /// None of these volumes has newer data than what a restore brings back: this revision of that cluster.
+    record NothingNewer(List<Address> hosts, Optional<ClusterId> cluster, long revision) implements VolumeCheck {
+        public NothingNewer {
+            hosts = List.copyOf(hosts);
+        }
+
+        @Override
+        public String words() {
+            return "there is no data after revision " + revision + " on " + Amounts.list(hosts);
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return requireAll(
+                    hosts.stream()
+                            .map(host -> VerdictFactory.checkDataDir(seen, host, data -> compare(seen, host, data))),
+                    words());
+        }
+
+        /// Without its database, a log restores nothing. Data that was written since a loss is given up on the card.
+        private Verdict compare(ClusterState seen, Address host, HostView.DataDirectory data) {
+            if (data.wal().isPresent() && data.end().isEmpty() && !data.damaged()) {
+                return VerdictFactory.reportUnreadRevision(host);
+            }
+            var restored = Copy.atRevision(cluster, revision, seen.lineage());
+            return Copy.of(data, seen.lineage())
+                    .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT && copy.mayBeAheadOf(restored))
+                    .map(copy -> halt(host + " has " + copy.words() + ", and this restore would go back to revision "
+                            + revision + ". The card did not say so"))
+                    .orElseGet(() -> Verdict.holds(words()));
+        }
+    }
+
+    private static Verdict requireAll(Stream<Verdict> verdicts, String words) {
+        return verdicts.filter(Verdict.Not.class::isInstance).findFirst().orElseGet(() -> Verdict.holds(words));
+    }
+
+    private static Verdict halt(String why) {
+        return Verdict.never(why + ". No data was changed. End this run with `abort`, and ask " + BotCommand.DIAGNOSE);
+    }
+}
