@@ -173,27 +173,36 @@ record SimulatedSystemd(SimulationState world, Instant now) {
         return success();
     }
 
+    private CallOutcome restore(SimulatedHost host, Action.RestoreData made) {
+        var restored = runRestoreTool(host, made);
+        if (host.data.isPresent() || restored.isEmpty()) {
+            return refuse(host, "member exists, or the snapshot does not");
+        }
+        host.data = restored;
+        return success();
+    }
+
     /// The data keeps the snapshot's keys and alarms, and begins a new log. A snapshot that was not saved from this
     /// simulation is taken to be current.
-    private CallOutcome restore(SimulatedHost host, Action.RestoreData made) {
+    Optional<SimulatedMemberData> runRestoreTool(SimulatedHost host, Action.RestoreData made) {
         var source = made.fromAside().isPresent()
                 ? host.dataIn(host.installation.dataDirectory() + "/"
                         + made.fromAside().get())
                 : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
                         .filter(_ -> host.dataDirEntries.contains(made.snapshotName()))
                         .map(sha256 -> world.snapshotContents.getOrDefault(sha256, world.lastLeaderData));
-        if (host.data.isPresent() || source.isEmpty()) {
-            return refuse(host, "member exists, or the snapshot does not");
+        if (source.isEmpty()) {
+            return Optional.empty();
         }
         var snapshot = source.get();
-        host.data = SimulatedMemberData.bootstrap(made.token(), made.initialCluster(), made.memberName(), now);
-        host.data.ifPresent(data -> {
+        var restored = SimulatedMemberData.bootstrap(made.token(), made.initialCluster(), made.memberName(), now);
+        restored.ifPresent(data -> {
             data.newestChange = snapshot.newestChange.withoutRaftEntry();
             data.revision = snapshot.revision + made.bump();
             data.compactRevision = made.bump() > 0 ? data.revision : snapshot.compactRevision;
             data.alarms = snapshot.alarms;
         });
-        return success();
+        return restored;
     }
 
     private static CallOutcome refuse(SimulatedHost host, String why) {

@@ -2,11 +2,13 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,10 +19,17 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     /// How long kubelet takes to act on a change of its pod.
     static final Duration REACTION = Duration.ofSeconds(1);
 
+    /// How long the probes that need a quorum may fail.
+    static final Duration LIVENESS_PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration STARTUP_PATIENCE = Duration.ofMinutes(5);
+
     private static final Duration NODE_GRACE = Duration.ofSeconds(50);
     private static final Duration TOLERATION = Duration.ofMinutes(5);
     private static final List<Integer> BACK_OFF_SECONDS = List.of(1, 10, 20, 40, 80, 160, 300);
+    private static final Duration SHUTDOWN_WITHOUT_LEADER = Duration.ofSeconds(10);
     private static final int KILLED = 137;
+    private static final int NOT_EXECUTED = 128;
 
     void sync() {
         if (replica.nodeLost.isPresent()) {
@@ -31,6 +40,10 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
                 replica.removePod(now);
             }
         } else if (pod.node.isPresent()) {
+            if (set.probesNeedQuorum && replica.host.frozen && !isAheadOfLeader()) {
+                replica.host.frozen = false;
+                set.world.runUntilStable();
+            }
             noticeExit();
             if (!pod.isHoldSeen && pod.held.filter(this::hasReacted).isPresent()) {
                 hold();
@@ -101,7 +114,33 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
         pod.isReady = pod.areContainersReady;
         if (pod.isReady) {
             pod.failures = 0;
+            pod.runs.getLast().healthy = Optional.of(now);
+        } else if (set.probesNeedQuorum && pod.isOwnContainerRunning()) {
+            killIfOverdue(pod.runs.getLast());
         }
+    }
+
+    private void killIfOverdue(SimulatedPod.Run run) {
+        if (now.isBefore(run.healthy.map(last -> last.plus(LIVENESS_PATIENCE)).orElse(run.started.plus(STARTUP_PATIENCE)))) {
+            return;
+        }
+        var probe = run.healthy.isPresent() ? "Liveness" : "Startup";
+        var failure = replica.host.process.filter(SimulatedMember::answersClients).isPresent()
+                ? "HTTP probe failed with statuscode: 503"
+                : "Get \"" + replica.host.clientUrl() + "/health\": context deadline exceeded";
+        pod.report(now, "Unhealthy", probe + " probe failed: " + failure);
+        pod.report(now, "Killing", "Container etcd failed " + probe.toLowerCase(Locale.ROOT) + " probe, will be restarted");
+        stopEtcd();
+        pod.nextStart = now.plus(SHUTDOWN_WITHOUT_LEADER);
+        set.probeKills++;
+    }
+
+    /// Beside a cluster that was founded anew with the same ids, a survivor takes the leader's entries for ones that it
+    /// has applied. So it runs, and never gets ready.
+    private boolean isAheadOfLeader() {
+        return replica.host.data.stream().anyMatch(own -> set.world.raft.leaders().stream()
+                .map(leader -> leader.data)
+                .anyMatch(led -> led.cluster.equals(own.cluster) && led.isVoter(own.member) && led.index < own.index));
     }
 
     /// Until it is ready, etcd asks for votes again and again.
@@ -111,7 +150,7 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
                 ? "ready to serve client requests"
                 : data.member + " [logterm: " + data.term + ", index: " + data.index
                         + "] sent MsgPreVote request to 84520a66ae161036 at term " + data.term;
-        var isLogged = member.isReady || (set.logsElections && !member.isLearner());
+        var isLogged = member.isReady || (set.logsElections && !member.isLearner() && !member.host.frozen);
         if (isLogged && !run.log.isEmpty() && !run.log.getLast().text().contains(words)) {
             run.log.add(toLine("info", words, ""));
         }
@@ -149,7 +188,25 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     }
 
     private void start(SimulatedPod.Ephemeral container) {
-        container.run = Optional.of(container.start.map(this::startCopy).orElseGet(() -> new SimulatedPod.Run(now)));
+        container.run = Optional.of(switch (container.origin) {
+            case PodAction.StartInPod start -> startCopy(start);
+            case PodAction.RunRestoreTool tool -> runTool(tool.restore());
+            default -> new SimulatedPod.Run(now);
+        });
+    }
+
+    private SimulatedPod.Run runTool(Action.RestoreData restore) {
+        var run = new SimulatedPod.Run(now);
+        if (!set.hasRestoreTool) {
+            run.exit = Optional.of(new PodFacts.Exited(NOT_EXECUTED, "StartError", now, now));
+            return run;
+        }
+        var restored = new SimulatedSystemd(set.world, now)
+                .runRestoreTool(replica.host, restore)
+                .filter(_ -> !replica.restored.containsKey(restore.stagingDirectory()));
+        restored.ifPresent(data -> replica.restored.put(restore.stagingDirectory(), data));
+        run.end(restored.isPresent() ? 0 : 1, now);
+        return run;
     }
 
     /// The last flag wins, and etcd refuses a variable whose flag is set too.
@@ -178,6 +235,9 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
         }
         pod.etcd = Optional.of(run);
         host.exitMessage = "";
+        if (set.probesNeedQuorum) {
+            host.frozen = isAheadOfLeader();
+        }
         configure(host, settings);
         conflict.or(this::findObstacle).ifPresentOrElse(host::exitWithError, () -> set.world.start(host));
         set.world.runUntilStable();

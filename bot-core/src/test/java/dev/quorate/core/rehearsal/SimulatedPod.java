@@ -19,6 +19,9 @@ final class SimulatedPod {
         final List<LogLine> log = new ArrayList<>();
         Optional<PodFacts.Exited> exit = Optional.empty();
 
+        /// When it has last passed a probe.
+        Optional<Instant> healthy = Optional.empty();
+
         Run(Instant started) {
             this.started = started;
         }
@@ -33,17 +36,17 @@ final class SimulatedPod {
         }
     }
 
-    /// `start` is empty for a helper.
+    /// `origin` is the action that has added it.
     static final class Ephemeral {
         final String name;
         final Instant due;
-        final Optional<PodAction.StartInPod> start;
+        final PodAction origin;
         Optional<Run> run = Optional.empty();
 
-        Ephemeral(String name, Instant due, Optional<PodAction.StartInPod> start) {
+        Ephemeral(String name, Instant due, PodAction origin) {
             this.name = name;
             this.due = due;
-            this.start = start;
+            this.origin = origin;
         }
 
         PodRepairFacts.Ephemeral toFacts() {
@@ -93,11 +96,18 @@ final class SimulatedPod {
 
     boolean hasRunningHelper() {
         return ephemerals.stream()
-                .anyMatch(one -> one.start.isEmpty() && one.toFacts().isRunning());
+                .anyMatch(one -> one.origin instanceof PodAction.AddShellContainer && one.toFacts().isRunning());
     }
 
     boolean isOwnContainerRunning() {
         return !runs.isEmpty() && runs.getLast().exit.isEmpty();
+    }
+
+    /// Kubernetes counts the repetitions of an event.
+    void report(Instant now, String reason, String message) {
+        var earlier = events.stream().filter(event -> event.message().equals(message)).findFirst();
+        earlier.ifPresent(events::remove);
+        events.add(new PodFacts.Event(now, reason, message, earlier.map(PodFacts.Event::count).orElse(0) + 1));
     }
 
     void delete(Instant now) {

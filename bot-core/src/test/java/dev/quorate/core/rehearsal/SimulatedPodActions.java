@@ -7,6 +7,8 @@ import dev.quorate.core.port.CallOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Applies the bot's actions to one replica. Each is safe to repeat, and only asks: kubelet and the controller act
 /// later.
@@ -23,14 +25,66 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             return refuse(FORBIDDEN);
         }
         if (action instanceof PodAction change) {
-            return set.admitsChanges ? change(change) : refuse(DENIED);
+            return set.admitsChanges || change instanceof PodAction.DiscardSnapshot ? change(change) : refuse(DENIED);
         }
-        if (!(action instanceof Action.SetAside)) {
-            return refuse("this member runs in a pod");
+        return inHelper(replica.pod.filter(pod -> pod.deleted.isEmpty()), pod -> changeData(pod, action));
+    }
+
+    /// A pod that has taken the place of the plan's own has no helper.
+    private CallOutcome inHelper(Optional<SimulatedPod> pod, Function<SimulatedPod, CallOutcome> script) {
+        if (pod.filter(one -> !one.ephemerals.isEmpty()).isEmpty()) {
+            return refuseOtherPod();
         }
         return new SimulatedPodView(set, replica).isVolumeInReach()
-                ? new SimulatedSystemd(set.world, now).act(replica.host, action)
+                ? script.apply(pod.orElseThrow())
                 : refuse("no helper runs in it");
+    }
+
+    private CallOutcome changeData(SimulatedPod pod, Action.OnHost action) {
+        Supplier<CallOutcome> asOnHost = () -> new SimulatedSystemd(set.world, now).act(replica.host, action);
+        return switch (action) {
+            case Action.SendSnapshot _ -> asOnHost.get();
+            case Action.SetAside _, Action.PutBack _, Action.CommitLog _ -> whenStopped(pod, asOnHost);
+            case Action.CopyData copy ->
+                whenStopped(pod, () -> {
+                    var outcome = asOnHost.get();
+                    replica.copyDamage(copy.suffix());
+                    return outcome;
+                });
+            case Action.RestoreData restore -> whenStopped(pod, () -> moveIntoPlace(restore));
+            default -> refuse("this step is for a host");
+        };
+    }
+
+    private CallOutcome whenStopped(SimulatedPod pod, Supplier<CallOutcome> change) {
+        if (pod.held.isEmpty()) {
+            return refuse("it is not held");
+        }
+        if (pod.ephemerals.stream()
+                .anyMatch(one -> one.origin instanceof PodAction.StartInPod && !one.toFacts().hasEnded())) {
+            return refuse("etcd runs in a temporary container");
+        }
+        return pod.isHoldSeen
+                ? change.get()
+                : new CallOutcome.NotNow("kubelet has not confirmed yet that etcd in " + replica.name() + " is stopped");
+    }
+
+    private CallOutcome moveIntoPlace(Action.RestoreData restore) {
+        var restored = Optional.ofNullable(replica.restored.get(restore.stagingDirectory()));
+        if (restored.isEmpty()) {
+            return refuse(restore.program() + " has restored nothing");
+        }
+        if (replica.host.data.isPresent() && !replica.host.data.equals(restored)) {
+            return refuse("its volume has a member directory");
+        }
+        replica.host.data = restored;
+        return DONE;
+    }
+
+    private CallOutcome discard(Action.RestoreData restore) {
+        replica.restored.remove(restore.stagingDirectory());
+        replica.host.dataDirEntries.remove(restore.snapshotName());
+        return DONE;
     }
 
     /// Empty for a probe that a script on the volume answers.
@@ -43,7 +97,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             case Probe.Admission _ -> require(set.admitsChanges, DENIED);
             case Probe.RetainedVolume _ -> require(set.retainsVolumes, "its reclaim policy is Delete");
             case Probe.Space _, Probe.MovableData _
-            when new SimulatedPodView(set, replica).isVolumeInReach() -> Optional.empty();
+            when new SimulatedPodView(set, replica).isVolumeRead(false) -> Optional.empty();
             default -> Optional.of(new Probe.Result.Untried("no helper runs in the pod"));
         };
     }
@@ -57,10 +111,16 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         var live = marked.filter(pod -> pod.deleted.isEmpty());
         return switch (action) {
             case PodAction.AddShellContainer add -> addHelper(add);
-            case PodAction.HoldLostPod _, PodAction.RunRestoreTool _, PodAction.DiscardSnapshot _ -> refuseOtherPod();
+            case PodAction.HoldLostPod(_, var uid) ->
+                replica.pod.filter(pod -> pod.uid.equals(uid)).map(this::hold).orElseGet(this::refuseOtherPod);
+            case PodAction.RunRestoreTool run ->
+                live.map(pod -> add(pod, run.container(), run)).orElseGet(this::refuseOtherPod);
+            case PodAction.DiscardSnapshot(_, var restore) -> inHelper(live, _ -> discard(restore));
             case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);
+            case PodAction.RecreatePod _
+            when live.filter(pod -> pod.held.isEmpty()).isPresent() -> refuse("it is not held");
             case PodAction.RecreatePod _ -> {
                 marked.ifPresent(pod -> pod.delete(now));
                 yield DONE;
@@ -77,13 +137,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         var pod = replica.pod
                 .filter(one -> one.deleted.isEmpty() && add.podUid().stream().allMatch(one.uid::equals))
                 .orElse(null);
-        if (pod == null) {
-            return refuseOtherPod();
-        }
-        if (pod.find(add.pod().helper()).isEmpty()) {
-            add(pod, add.pod().helper(), Optional.empty());
-        }
-        return DONE;
+        return pod == null ? refuseOtherPod() : add(pod, add.pod().helper(), add);
     }
 
     private CallOutcome hold(SimulatedPod pod) {
@@ -92,22 +146,22 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
     }
 
     private CallOutcome start(SimulatedPod pod, PodAction.StartInPod start) {
-        if (pod.held.isEmpty()) {
-            return refuse("it is not held");
-        }
         var earlier = pod.ephemerals.stream()
                 .filter(one -> one.name.startsWith(start.container()))
                 .toList();
-        if (earlier.stream().allMatch(one -> one.toFacts().hasEnded())) {
-            add(pod, start.container() + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1)), Optional.of(start));
-        }
-        return DONE;
+        var name = start.container() + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1));
+        return earlier.stream().allMatch(one -> one.toFacts().hasEnded())
+                ? whenStopped(pod, () -> add(pod, name, start))
+                : DONE;
     }
 
-    private void add(SimulatedPod pod, String container, Optional<PodAction.StartInPod> start) {
+    private CallOutcome add(SimulatedPod pod, String container, PodAction origin) {
         var due = now.plus(SimulatedKubelet.REACTION);
         var isSetUp = !pod.runs.isEmpty() || due.isAfter(pod.nextStart);
-        pod.ephemerals.add(new SimulatedPod.Ephemeral(container, isSetUp ? due : pod.nextStart, start));
+        if (pod.find(container).isEmpty()) {
+            pod.ephemerals.add(new SimulatedPod.Ephemeral(container, isSetUp ? due : pod.nextStart, origin));
+        }
+        return DONE;
     }
 
     private CallOutcome abandon(PodAction.AbandonVolume abandon) {

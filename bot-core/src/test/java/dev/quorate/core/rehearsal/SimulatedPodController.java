@@ -39,7 +39,10 @@ final class SimulatedPodController {
     boolean hasRepairRole = true;
     boolean admitsChanges = true;
     boolean logsElections = true;
+    boolean hasRestoreTool = true;
+    boolean probesNeedQuorum;
     boolean isApiAway;
+    int probeKills;
 
     private int revisions = 1;
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
@@ -33,9 +34,14 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 && replica.pod.filter(SimulatedPod::hasRunningHelper).isPresent();
     }
 
+    /// Outside a run, nothing runs in a pod that is not held.
+    boolean isVolumeRead(boolean hasFocus) {
+        return isVolumeInReach() && (hasFocus || isHeld());
+    }
+
     HostView.Facts facts(boolean hasFocus) {
         var volume = Optional.of(replica.host)
-                .filter(_ -> isVolumeInReach() && (hasFocus || isHeld()))
+                .filter(_ -> isVolumeRead(hasFocus))
                 .map(host -> host.facts(true));
         return new HostView.Facts(
                 replica.claimUid(),
@@ -43,11 +49,16 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 replica.name(),
                 Duration.ZERO,
                 new HostView.Pod(podFacts()),
-                volume.flatMap(HostView.Facts::data),
+                volume.flatMap(HostView.Facts::data).map(SimulatedPodView::withoutBirthTime),
                 volume.map(HostView.Facts::freeBytes).orElse(0L),
                 volume.map(HostView.Facts::memberBytes).orElse(0L),
                 Optional.of(set.world.version).filter(_ -> !isHeld()),
                 List.of());
+    }
+
+    /// BusyBox does not report it.
+    private static HostView.DataDirectory withoutBirthTime(HostView.DataDirectory data) {
+        return data.at(data.times().map(times -> new DataTimes(times.written(), Optional.empty())));
     }
 
     /// The last two runs of etcd's own container, and the events.
@@ -137,11 +148,16 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 Stream.concat(Stream.of("etcd"), flags).toList(),
                 new TreeMap<>(Map.of("HOSTNAME", replica.name())),
                 Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.of(volume),
-                List.of(new PodTemplate.KubeletProbe(PodTemplate.KubeletProbe.Kind.READINESS, "/readyz")),
+                Optional.of(SimulatedKubelet.LIVENESS_PATIENCE).filter(_ -> set.probesNeedQuorum),
+ List.of(), Optional.of(volume),
+                probes(),
                 List.of(new PodTemplate.Mount(volume.mountPath(), false)));
+    }
+
+    private List<PodTemplate.KubeletProbe> probes() {
+        return set.probesNeedQuorum
+                ? Stream.of(PodTemplate.KubeletProbe.Kind.values()).map(kind -> new PodTemplate.KubeletProbe(kind, "/health")).toList()
+                : List.of(new PodTemplate.KubeletProbe(PodTemplate.KubeletProbe.Kind.READINESS, "/readyz"));
     }
 
     private PodFacts.Status status(SimulatedPod pod) {

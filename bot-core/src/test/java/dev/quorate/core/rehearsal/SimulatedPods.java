@@ -164,12 +164,32 @@ public final class SimulatedPods {
         change(() -> set.admitsChanges = false);
     }
 
-    /// While it is away, the bot reaches neither pods nor etcd. The members go on.
+    /// Gives the pods a startup and a liveness probe on `/health`. kubelet then kills etcd after 30 s without a quorum,
+    /// and two pods that were wiped together found an empty cluster while the survivor is down.
+    public void useProbesThatNeedQuorum() {
+        change(() -> set.probesNeedQuorum = true);
+    }
+
+    /// How often kubelet has killed etcd for a probe.
+    public int countProbeKills() {
+        return read(0, _ -> set.probeKills);
+    }
+
+    public void setFreeBytes(int ordinal, long bytes) {
+        change(ordinal, replica -> replica.host.freeBytes = bytes);
+    }
+
+    /// etcd's image has neither etcdutl nor etcdctl.
+    public void removeRestoreTool() {
+        change(() -> set.hasRestoreTool = false);
+    }
+
     /// As with `--log-level=warn`.
     public void logNoElections() {
         change(() -> set.logsElections = false);
     }
 
+    /// While it is away, the bot reaches neither pods nor etcd. The members go on.
     public void setApiAway(boolean isAway) {
         change(() -> set.isApiAway = isAway);
     }

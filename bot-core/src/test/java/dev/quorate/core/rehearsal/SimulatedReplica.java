@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,9 @@ final class SimulatedReplica {
     final Set<SimulatedMemberData> damagedDatabases = new HashSet<>();
 
     final Set<SimulatedMemberData> damagedLogs = new HashSet<>();
+
+    /// What the restore tool has written, by directory.
+    final Map<String, SimulatedMemberData> restored = new TreeMap<>();
 
     Optional<SimulatedPod> pod = Optional.empty();
     Optional<Instant> nodeLost = Optional.empty();
@@ -81,7 +85,15 @@ final class SimulatedReplica {
         host.isCutOff = false;
     }
 
+    /// The copy with this suffix is as damaged as the data.
+    void copyDamage(String suffix) {
+        for (var damaged : List.of(damagedDatabases, damagedLogs)) {
+            host.data.filter(damaged::contains).map(_ -> host.dataSetAside.get(suffix)).ifPresent(damaged::add);
+        }
+    }
+
     void emptyVolume() {
+        restored.clear();
         host.wipeData();
         host.dataSetAside.clear();
         host.dataDirEntries.clear();

@@ -70,4 +70,33 @@ class SimulatedPodsTest {
                     .contains("without quorum", "The rollout is stuck", "rollout undo");
         }
     }
+
+    @Test
+    void two_wiped_pods_found_an_empty_cluster_once_a_probe_has_killed_the_survivor() throws InterruptedException {
+        try (var bot = new PodBot(3)) {
+            bot.pods.useProbesThatNeedQuorum();
+            bot.answer("alice", "health");
+            bot.pods.wipe(1);
+            bot.pods.wipe(2);
+            bot.waitAWhile();
+
+            assertThat(bot.pods.countProbeKills()).isOne();
+            assertThat(Stream.of(0, 1, 2).filter(bot.pods::isReady)).containsExactly(1, 2);
+            assertThat(Stream.of(0, 1, 2).filter(bot.pods::hasVoterData)).containsExactly(0);
+            assertThat(bot.answer("alice", "diagnose")).contains("lost data");
+        }
+    }
+
+    @Test
+    void a_lone_pod_is_a_cluster() throws InterruptedException {
+        try (var bot = new PodBot(1)) {
+            bot.pods.useProbesThatNeedQuorum();
+            bot.pods.evict(0);
+            bot.waitAWhile();
+
+            assertThat(bot.pods.areAllReady()).isTrue();
+            assertThat(bot.pods.countProbeKills()).isZero();
+            assertThat(bot.answer("alice", "health")).contains("healthy");
+        }
+    }
 }
