@@ -231,7 +231,7 @@ public final class SimulatedPods {
                 ordinal,
                 replica -> replica.host
                         .data
-                        .filter(data -> !replica.damagedDatabases.contains(data) && !replica.damagedLogs.contains(data))
+                        .filter(data -> !replica.isDamaged(data))
                         .filter(data -> data.revision > 1 && set.world.lastLeaderData.isVoter(data.member))
                         .isPresent());
     }
@@ -253,12 +253,19 @@ public final class SimulatedPods {
         return set.replicas.stream().allMatch(one -> isReady(one.ordinal));
     }
 
-    /// The changes in each directory of the volumes that have outlived their claims: `disk-1-1 member`.
-    public Map<String, int[]> releasedDisks() {
+    /// The changes in each directory that is not damaged: `etcd-1 member`. On a volume that has outlived its claim,
+    /// that is `disk-1-1 member (released)`.
+    public Map<String, int[]> intactDisks() {
         synchronized (cluster) {
             var disks = new TreeMap<String, int[]>();
-            set.replicas.forEach(replica ->
-                    replica.released.forEach((name, data) -> disks.put(name, SimulatedMachines.changesIn(data))));
+            for (var replica : set.replicas) {
+                var all = new TreeMap<String, SimulatedMemberData>();
+                replica.host.data.ifPresent(data -> all.put(replica.name() + " member", data));
+                replica.host.dataSetAside.forEach((suffix, data) -> all.put(replica.name() + " member." + suffix, data));
+                replica.released.forEach((name, data) -> all.put(name + " (released)", data));
+                all.values().removeIf(replica::isDamaged);
+                all.forEach((name, data) -> disks.put(name, SimulatedMachines.changesIn(data)));
+            }
             return disks;
         }
     }

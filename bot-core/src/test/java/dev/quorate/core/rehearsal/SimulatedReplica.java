@@ -85,7 +85,11 @@ final class SimulatedReplica {
         host.isCutOff = false;
     }
 
-    /// The copy with this suffix is as damaged as the data.
+    boolean isDamaged(SimulatedMemberData data) {
+ return damagedDatabases.contains(data) || damagedLogs.contains(data);
+}
+
+/// The copy with this suffix is as damaged as the data.
     void copyDamage(String suffix) {
         for (var damaged : List.of(damagedDatabases, damagedLogs)) {
             host.data.filter(damaged::contains).map(_ -> host.dataSetAside.get(suffix)).ifPresent(damaged::add);

@@ -14,7 +14,7 @@ public record Fault(Kind kind, int host) {
         REBOOT,
         /// etcd dies, its data directory is emptied, and its unit is started.
         WIPE,
-        /// Like `WIPE`, but the unit stays stopped.
+        /// Like `WIPE`, but the unit stays stopped. In a StatefulSet, the next fault follows at once.
         LOSE_DISK,
         /// etcd dies, its data is replaced by that of `Stage.copyDisks`, and its unit is started.
         STALE_DISK,

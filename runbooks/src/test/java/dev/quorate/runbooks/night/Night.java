@@ -36,7 +36,10 @@ public record Night(
         }
 
         List<Fault> causes(Cluster cluster) {
-            return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.causes(cluster, host));
+            if (cluster.isStatefulSet()) {
+ return PodNights.listCauses(this, cluster);
+}
+return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.causes(cluster, host));
         }
     }
 
@@ -180,7 +183,7 @@ public record Night(
     @Override
     public String toString() {
         var lines = new ArrayList<String>();
-        lines.add("night " + seed + ": " + cluster);
+        lines.add("night " + seed + ": " + cluster + (PodNights.hasKillingProbes(this) ? ", probes that need a quorum" : ""));
         past.ifPresent(earlier -> lines.add("earlier: " + describe(earlier)));
         lines.add("tonight: " + describe(task));
         faults.forEach(fault -> lines.add(fault.toString()));

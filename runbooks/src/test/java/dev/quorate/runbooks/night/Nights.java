@@ -98,7 +98,7 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
 
     private static String summarize(Verdict verdict) {
         return verdict.events().stream()
-                .filter(event -> Stream.of("fault: ", "outcome: ", "commands: ", "called: ")
+                .filter(event -> Stream.of("fault: ", "outcome: ", "ran: ", "commands: ", "called: ")
                         .anyMatch(event::startsWith))
                 .collect(Collectors.joining(", "));
     }

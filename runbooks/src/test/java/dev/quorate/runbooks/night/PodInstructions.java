@@ -13,15 +13,16 @@ final class PodInstructions {
     /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
     private static final Pattern ANY =
             Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start)"
-                    + " members? |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
+                    + " members? |restart members|free space|(?:recover|restore) cluster from |accept data loss"
+ + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
                     + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
-                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout) [^`\\n]*)"
+                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout|set image|exec) [^`\\n]*)"
                     + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
 
     private PodInstructions() {}
 
-    /// Returns the work by hand up to the first command, and that command. To a question about anything but a node,
-    /// the operator says yes. They wait for an API server that is away.
+    /// Returns the work by hand up to the first command, and that command. The operator waits
+/// for an API server that is away.
     static List<Instruction> in(String answer, boolean areNodesComingBack) {
         if (answer.contains("Check that kubectl shows the pod.")) {
             return List.of();
@@ -29,7 +30,7 @@ final class PodInstructions {
         var choice = CHOICE.matcher(answer);
         var text = choice.find()
                 ? answer.substring(0, choice.start())
-                        + choice.group(areNodesComingBack || !choice.group(1).contains("node") ? 2 : 3)
+                        + choice.group(isTrue(choice.group(1), areNodesComingBack) ? 2 : 3)
                 : answer;
         var found = ANY.matcher(text);
         var all = new ArrayList<Instruction>();
@@ -37,6 +38,11 @@ final class PodInstructions {
             all.add(read(found));
         }
         return all;
+    }
+
+    /// The operator has no backup, and says yes to whatever else is not about a node.
+    private static boolean isTrue(String question, boolean areNodesComingBack) {
+        return question.contains("node") ? areNodesComingBack : !question.contains("backup of your own");
     }
 
     private static Instruction read(Matcher found) {

@@ -2,6 +2,8 @@ package dev.quorate.runbooks.night;
 
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.rehearsal.SimulatedPods;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
 import dev.quorate.runbooks.night.Fault.Kind;
@@ -9,23 +11,25 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The simulated stage with a StatefulSet. No fault takes the data of a majority, because the bot has no repair for
-/// that.
+/// The simulated stage with a StatefulSet. 
 final class PodStage extends MemoryStage {
 
     /// What no message about a pod may speak of.
     private static final Pattern HOST_WORDS =
-            Pattern.compile("(?i)\\b(systemctl|systemd|journalctl|ssh|(un)?mask\\w*|drop-in)\\b");
+            Pattern.compile("(?i)\\b(systemctl|systemd|journalctl|ssh|(un)?mask\\w*|drop-in)\\b|find /");
 
-    private static final Pattern POD = Pattern.compile("(?:pod |pod/|data-|, )etcd-(\\d)");
-    private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
+    private static final Pattern POD = Pattern.compile("(?:pod |pod/|exec |data-|, )etcd-(\\d)");
+    private static final Pattern MOVE = Pattern.compile("mv -\\w+ (\\S+)/member\\.?([\\w-]*) \\S+/member\\.?(\\S*)");
+private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
 
     private static final Duration KUBERNETES_TICKS = Duration.ofSeconds(2);
     private static final Duration MOMENT = Duration.ofSeconds(4);
@@ -39,6 +43,7 @@ final class PodStage extends MemoryStage {
     private final Night night;
     private final SimulatedPods pods;
     private final Set<String> violations = new TreeSet<>();
+ private final Set<String> events = new TreeSet<>();
 
     /// By ordinal, the members whose data only a fault may destroy.
     private final Map<Integer, Set<MemberId>> keptData = new HashMap<>();
@@ -46,13 +51,17 @@ final class PodStage extends MemoryStage {
     private boolean isRunAtWork;
     private boolean isApiAway;
     private int planSteps;
+ private String planVerb = "";
     private List<String> lastSeen = List.of();
 
     PodStage(Night night) {
         super(night);
         this.night = night;
         pods = ((SimulatedStatefulSet) cluster).pods();
-        repeat(KUBERNETES_TICKS, pods::advance);
+        if (PodNights.hasKillingProbes(night)) {
+ pods.useProbesThatNeedQuorum();
+}
+repeat(KUBERNETES_TICKS, pods::advance);
     }
 
     SimulatedPods pods() {
@@ -68,8 +77,12 @@ final class PodStage extends MemoryStage {
     void noteLine(Line line) {
         if (line.kind().equals("plan")) {
             planSteps = line.steps();
+ planVerb = line.text().split(" ", 2)[0].toLowerCase(Locale.ROOT);
         } else if (line.kind().equals("run") && !line.text().startsWith("heard: ")) {
             isRunAtWork = line.state().equals("running");
+ if (isRunAtWork) {
+ events.add("ran: " + planVerb);
+}
         }
         Stream.concat(Stream.of(line.text()), line.remarks().stream())
                 .flatMap(String::lines)
@@ -86,7 +99,9 @@ final class PodStage extends MemoryStage {
             return false;
         }
         strike(fault.kind(), fault.host() - 1);
-        pass(isRunAtWork ? MOMENT : A_WHILE);
+        if (fault.kind() != Kind.LOSE_DISK) {
+pass(isRunAtWork ? MOMENT : A_WHILE);
+}
         return true;
     }
 
@@ -101,9 +116,9 @@ final class PodStage extends MemoryStage {
         var canSpare = 2 * withData > night.cluster().members();
         return !pods.isNodeLost(ordinal)
                 && switch (kind) {
-                    case WIPE, DAMAGE -> canSpare;
+                    case WIPE, DAMAGE -> canSpare || PodNights.mayLoseMajority(night);
                     case REMOVE_MEMBER -> canSpare && others.stream().allMatch(pods::isReady);
-                    case POWER_OFF -> canSpare || night.hostsReturn();
+                    case POWER_OFF -> canSpare || night.hostsReturn() || PodNights.mayLoseMajority(night);
                     default -> true;
                 };
     }
@@ -111,7 +126,7 @@ final class PodStage extends MemoryStage {
     private void strike(Kind kind, int ordinal) {
         switch (kind) {
             case KILL -> pods.kill(ordinal);
-            case WIPE -> {
+            case WIPE, LOSE_DISK -> {
                 pods.wipe(ordinal);
                 keptData.remove(ordinal);
             }
@@ -183,10 +198,22 @@ final class PodStage extends MemoryStage {
             pods.undoRollout();
         } else if (line.contains("\"OnDelete\"")) {
             pods.updateOnDelete();
+        } else if (line.contains(" exec ")) {
+            MOVE.matcher(line).results().forEach(move -> moveData(ordinal.orElseThrow(), move));
         } else if (partition.find()) {
             pods.setPartition(Integer.parseInt(partition.group(1)));
         } else if (line.contains(" wait --for")) {
             pass(A_WHILE);
+        }
+    }
+
+    private void moveData(int ordinal, MatchResult move) {
+        var host = SimulatedStatefulSet.addressOf(ordinal);
+        var action = move.group(2).isEmpty()
+                ? new Action.SetAside(host, move.group(1), move.group(3))
+                : new Action.PutBack(host, move.group(1), move.group(2));
+        if (cluster.execute(action, MOMENT) instanceof CallOutcome.Refused refused) {
+            violations.add("the bot printed a move of data that is unsafe or fails: " + refused);
         }
     }
 
@@ -224,22 +251,25 @@ final class PodStage extends MemoryStage {
             keptData.put(ordinal, present);
         });
         var truth = super.inspect();
-        var disks = new HashMap<>(truth.disks());
-        pods.releasedDisks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
+        var disks = new HashMap<String, Writes>();
+ pods.intactDisks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
         return new Truth(truth.acknowledged(), disks, truth.served(), truth.clusterVersion(), truth.hasNoSpaceAlarm());
     }
 
-    /// A majority always has its data, so nothing excuses a lost write.
+    /// While a majority keeps its data, nothing excuses a lost write.
     @Override
     public Verdict amend(Verdict verdict) {
         var truth = inspect();
         truth.served()
                 .map(truth.acknowledged()::minus)
-                .filter(lost -> !lost.isEmpty())
+                .filter(lost -> !lost.isEmpty() && !PodNights.mayLoseMajority(night))
                 .ifPresent(lost -> violations.add("the writes " + lost + " are lost"));
         var all = Stream.concat(verdict.violations().stream(), violations.stream())
                 .toList();
-        return new Verdict(night, all, verdict.events(), verdict.transcript());
+        if (pods.countProbeKills() > 0) {
+ events.add("fault: probe-kill");
+}
+ return new Verdict(night, all, Stream.concat(verdict.events().stream(), events.stream()).toList(), verdict.transcript());
     }
 
     private IntStream ordinals() {
