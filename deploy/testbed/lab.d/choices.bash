@@ -36,20 +36,24 @@ choose() { # the arguments of `up`
 }
 
 choose_nodes() { # GIVEN-HOSTS
-  [[ ${1:-4} == 4 && ${choice[spare]} == [01] && ${choice[static]} != no && ${choice[dns]}${choice[old-systemd]} == nono ]] \
-    && [[ -z ${choice[members]}${choice[disk]}${choice[bot-on]}${choice[bastion]} ]] \
-    || refuse "The flavor statefulset has four nodes, and takes only --tls, --auth, --load, --etcd and --chart."
-  choice[hosts]=4 choice[spare]=1
+  [[ ${choice[spare]} != 3 ]] || : "${choice[members]:=1}"
+  [[ ${choice[members]:=3} == [13] ]] || refuse "The flavor statefulset takes --members 1 or 3, not '${choice[members]}'."
+  local spare=$((4 - choice[members]))
+  [[ ${1:-4} == 4 && ${choice[spare]} == [0$spare] && ${choice[static]} != no && ${choice[dns]}${choice[old-systemd]} == nono ]] \
+    && [[ -z ${choice[disk]}${choice[bot-on]}${choice[bastion]} ]] \
+    || refuse "The flavor statefulset has four nodes, and takes only --tls, --auth, --load, --etcd, --members and --chart."
+  choice[hosts]=4 choice[spare]=$spare
 }
 
 choose_chart() {
   is_statefulset || refuse "deploy/lab up --chart needs --flavor statefulset."
   need_one_of chart "${charts[@]}"
-  if [[ ${choice[chart]} == kamaji ]]; then
-    choice[tls]=yes
-  elif has_tls || has_auth; then
-    refuse "The chart ${choice[chart]} has neither --tls nor --auth."
-  fi
+  case ${choice[chart]} in
+    kamaji) choice[tls]=yes ;;
+    cloudpirates) ;;
+    milvus) ! has_auth || refuse "The chart milvus has no --auth." ;;
+    *) if has_tls || has_auth; then refuse "The chart ${choice[chart]} has neither --tls nor --auth."; fi ;;
+  esac
 }
 
 refuse_bad_choices() {

@@ -144,7 +144,7 @@ lab_reinstall() { # [CHOICE...]
   lock
   etcd=$(need_kubernetes && echo "${choice[etcd]}")
   choose --flavor statefulset --etcd "$etcd" "$@"
-  is_statefulset && [[ ${choice[etcd]} == "$etcd" ]] || refuse "deploy/lab reinstall takes only --chart, --tls, --auth and --load."
+  is_statefulset && [[ ${choice[etcd]} == "$etcd" ]] || refuse "deploy/lab reinstall takes only --chart, --members, --tls, --auth and --load."
   kill_cgroup load
   uninstall_statefulset
   rm -f "$(load_log)" "$state/given-up"

@@ -67,8 +67,10 @@ etcd_manifests() {
 }
 
 fill_in() { # FILE
-  local without_tls='/# with TLS$/d' members
+  local without_tls='/# with TLS$/d' without_peers='/# with peers$/d' members
   ! has_tls || without_tls=
-  members=$(printf 'etcd-%s=@SCHEME@://etcd-%s.@DOMAIN@:2380,' 0 0 1 1 2 2)
-  sed -e "$without_tls" -e "s|@MEMBERS@|${members%,}|; s|@IMAGE@|$(image_of_chart)|; s|@SCHEME@|$(scheme)|g; s|@DOMAIN@|$(member_domain)|g" "$1"
+  ((choice[members] == 1)) || without_peers=
+  members=$(seq 0 $((choice[members] - 1)) | sed 's|.*|etcd-&=@SCHEME@://etcd-&.@DOMAIN@:2380|' | paste -sd,)
+  sed -e "$without_tls" -e "$without_peers" -e "s|@MEMBERS@|$members|; s|@REPLICAS@|${choice[members]}|" \
+    -e "s|@IMAGE@|$(image_of_chart)|; s|@SCHEME@|$(scheme)|g; s|@DOMAIN@|$(member_domain)|g" "$1"
 }

@@ -27,7 +27,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}
 spec:
-  replicas: 3
+  replicas: @REPLICAS@
   serviceName: etcd
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: etcd}}

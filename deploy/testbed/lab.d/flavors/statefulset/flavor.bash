@@ -1,9 +1,11 @@
 # shellcheck shell=bash disable=SC2034,SC2154 source-path=SCRIPTDIR  # the lab reads the names, and has `state` and `choice`
-# etcd as a StatefulSet of three pods. The hosts are four nodes of a real Kubernetes, and the last one is spare.
+# etcd as a StatefulSet of three pods, or of one. The hosts are four nodes of a real Kubernetes, and those without a pod are spare.
 
 etcd_unit=kubelet.service
 engine_packages='containerd catatonit busybox-static'
 engine_data=/var/lib/containerd
+# Room for a database of 500 MB, its log, a snapshot and the restored copy. The disks are sparse files.
+host_disk=4G
 
 # shellcheck source=control-plane.bash
 source "$parts/flavors/statefulset/control-plane.bash"

@@ -13,7 +13,8 @@ listed_members() { writable_hosts; }
 is_unharmed() { ! etcd_is_not_running "$1" && ! etcd_is_stopped_by_signal "$1"; }
 
 member_number() { # POD
-  [[ $1 =~ ^etcd-[0-2]$ ]] || refuse "There is no pod '$1'; the lab has etcd-0 to etcd-2."
+  local last=$((choice[members] - 1))
+  [[ $1 == etcd-[0-$last] ]] || refuse "There is no pod '$1'; the lab has $(seq -s ', ' -f etcd-%g 0 "$last")."
   echo $((${1#etcd-} + 1))
 }
 

@@ -7,6 +7,6 @@ spec:
     spec:
       containers:
         - name: etcd
-          env: [{name: ETCD_INITIAL_CLUSTER_STATE, value: new}]
+          env: [{name: ETCD_INITIAL_CLUSTER_STATE, value: new}] # with peers
           livenessProbe: {httpGet: null, exec: {command: [/opt/bitnami/scripts/etcd/healthcheck.sh]}}
-          lifecycle: {preStop: {exec: {command: [/opt/bitnami/scripts/etcd/prestop.sh]}}}
+          lifecycle: {preStop: {exec: {command: [/opt/bitnami/scripts/etcd/prestop.sh]}}} # with peers

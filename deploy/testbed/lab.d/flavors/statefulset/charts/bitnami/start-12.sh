@@ -3,6 +3,9 @@
 # shellcheck source-path=SCRIPTDIR source=members.sh
 . /opt/bitnami/scripts/etcd/members.sh
 
+# A lone member has no list of members.
+[ -n "$ETCD_INITIAL_CLUSTER" ] || exec "$@"
+
 accepted='established TCP streaming connection'
 rejected='permanently removed|ID mismatch'
 
