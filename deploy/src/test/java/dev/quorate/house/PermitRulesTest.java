@@ -118,7 +118,7 @@ final class PermitRulesTest {
 
         assertThat(callers.distinct())
                 .containsExactlyInAnyOrder(
-                        "ContainerVolumeScripts.setAside",
+                        "ContainerVolumeScripts.change",
                         "SshHosts.execute",
                         "SshHosts.executeAndObserve",
                         "PodHosts.execute",
@@ -186,7 +186,7 @@ final class PermitRulesTest {
     }
 
     private static boolean changesVolume(JavaAccess<?> access) {
-        return calls(access, VolumeScripts.class, "setAside");
+        return calls(access, VolumeScripts.class, "change");
     }
 
     private static boolean opensShell(JavaAccess<?> access) {
@@ -371,7 +371,7 @@ final class PermitRulesTest {
 
     record SettingAside(RepairAccess access) {
         Object observe(ContainerShell shell, Action.SetAside action) {
-            return access.scripts().setAside(shell, action, Duration.ZERO);
+            return access.scripts().change(shell, action, Duration.ZERO);
         }
     }
 

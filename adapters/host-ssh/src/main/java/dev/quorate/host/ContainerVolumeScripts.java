@@ -112,9 +112,9 @@ public record ContainerVolumeScripts(Redactor redaction, String walDirectory) im
     }
 
     @Override
-    public CallOutcome setAside(ContainerShell shell, Action.SetAside action, Duration deadline) {
-        return new HostActionRunner(redaction, walDirectory)
-                .setAsideOnVolume(action, new ContainerScriptRunner(shell), Deadline.after(deadline));
+    public CallOutcome change(ContainerShell shell, Action.OnHost action, Duration deadline) {
+        return new HostActionRunner(redaction, walDirectory, true)
+                .run(action, Optional.empty(), new ContainerScriptRunner(shell), Deadline.after(deadline)).outcome();
     }
 
     private WalReader walReader(ContainerShell shell, String dataDirectory, Duration deadline) {

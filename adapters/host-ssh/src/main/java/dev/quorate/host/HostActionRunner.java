@@ -23,9 +23,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Runs actions on a host: picks the script and its arguments, and interprets the result.
+/// Runs actions on a host or on the volume of a pod: picks the script and its arguments, and interprets the result.
 /// `walDirectory` is empty if the log is in the data directory.
-public record HostActionRunner(Redactor redaction, String walDirectory) {
+public record HostActionRunner(Redactor redaction, String walDirectory, boolean isInPod) {
     /// What each of our scripts prints first.
     private static final String START_MARKER = "begun\n";
 
@@ -34,10 +34,14 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
 
     private static final int EXIT_HALF_DONE = 4;
 
+    public HostActionRunner(Redactor redaction, String walDirectory) {
+        this(redaction, walDirectory, false);
+    }
+
     /// Runs the action, and then the observation in the same SSH command.
     Result run(Action.OnHost action, Optional<ScriptCommand> observation, ScriptRunner connection, Deadline deadline) {
         var fault = validate(action)
-                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"));
+                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateWalDirectory());
         if (fault.isPresent()) {
             return withoutObservation(refuseToSend(action, fault.get()));
         }
@@ -51,15 +55,6 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                     "The end of the write-ahead log on " + action.host() + " cannot be read; nothing was changed."));
         }
         return send(action, observation.map(alone.get()::thenObserve).orElse(alone.get()), connection, deadline);
-    }
-
-    /// In a container, the data directory may be directly below the root.
-    CallOutcome setAsideOnVolume(Action.SetAside action, ScriptRunner container, Deadline deadline) {
-        return validateDataPath(action.dataDirectory() + "/member", action.suffix())
-                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"))
-                .<CallOutcome>map(fault -> refuseToSend(action, fault))
-                .orElseGet(() ->
-                        send(action, buildCommand(action), container, deadline).outcome());
     }
 
     private static CallOutcome refuseToSend(Action.OnHost action, String fault) {
@@ -90,7 +85,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
 
     /// Validates the values once more just before sending, although they are typed and come from our own
     /// observations.
-    private static Optional<String> validate(Action.OnHost action) {
+    private Optional<String> validate(Action.OnHost action) {
         return switch (action) {
             case Action.Fence(_, var unit) -> validateUnit(unit);
             case Action.StopMember(_, var unit, _) -> validateUnit(unit);
@@ -124,6 +119,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                         "I only move a duplicate manifest out of kubelet's directory, or back into it");
             case Action.OnCertificates certificates -> CertificateScript.validate(certificates);
             case Action.SendSnapshot sent -> validateSnapshot(sent);
+            case PodAction.DiscardSnapshot(_, var restore) when isInPod -> validateRestore(restore);
             case PodAction _ -> Optional.of("this host is not a pod");
             case Action.RestoreData restore -> validateRestore(restore);
             case Action.SetAside(_, var directory, var suffix) -> validateDataPath(directory, suffix);
@@ -162,6 +158,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, directory, name, sha256)
                         .withInput(new ScriptCommand.FileInput(Path.of(file)));
             case Action.OnCertificates certificates -> CertificateScript.buildCommand(certificates);
+            case PodAction.DiscardSnapshot(_, var restore) ->
+                ScriptCommand.of(HostScript.DISCARD_SNAPSHOT, restore.dataDirectory(), restore.snapshotName(), restore.token());
             case PodAction _ -> throw new IllegalArgumentException("a pod is not reached over SSH");
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData restore -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(restore));
@@ -266,9 +264,16 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 "The name of the unit contains characters that I do not allow in a command");
     }
 
-    private static Optional<String> validateDataPath(String directory, String suffix) {
+    /// The log is renamed and copied within its parent, which cannot be the root.
+    private Optional<String> validateWalDirectory() {
+        return validateDataPath(walDirectory, "member")
+                .or(() -> faultUnless(walDirectory.indexOf('/', 1) > 0, "I cannot move the log in " + walDirectory));
+    }
+
+    /// In a container, the data directory may be directly below the root.
+    private Optional<String> validateDataPath(String directory, String suffix) {
         var isValid = ScriptArguments.isPath(directory)
-                && directory.indexOf('/', 1) > 0
+                && (isInPod || directory.indexOf('/', 1) > 0)
                 && ScriptArguments.isNameSuffix(suffix);
         return faultUnless(
                 isValid, "The data directory or the suffix contains characters that I do not allow in a command");
@@ -279,7 +284,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
         return faultUnless(isValid, "I only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
     }
 
-    private static Optional<String> validateSnapshot(Action.SendSnapshot sent) {
+    private Optional<String> validateSnapshot(Action.SendSnapshot sent) {
         if (!ScriptArguments.isSnapshotName(sent.name()) || !ScriptArguments.isSha256(sent.sha256())) {
             return Optional.of("The name or the checksum of the snapshot is not valid");
         }
@@ -288,9 +293,10 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 : Optional.of("The snapshot " + sent.fileName() + " no longer exists");
     }
 
-    /// etcd's names, lists and tokens contain no blank and nothing that starts an option.
-    private static Optional<String> validateRestore(Action.RestoreData restore) {
-        var isValid = ScriptArguments.isUser(restore.owner())
+    /// etcd's names, lists and tokens contain no blank and nothing that starts an option. In a pod, the token names
+    /// a directory that is deleted, and the owner is not used.
+    private Optional<String> validateRestore(Action.RestoreData restore) {
+        var isValid = (isInPod ? ScriptArguments.isNameSuffix(restore.token()) : ScriptArguments.isUser(restore.owner()))
                 && ScriptArguments.isEtcdTool(restore.program())
                 && ScriptArguments.isEtcdFlagValue(restore.memberName())
                 && ScriptArguments.isEtcdFlagValue(restore.initialCluster())

@@ -195,7 +195,7 @@ final class ContainerVolumeScriptsTest {
                         .data()
                         .hasMember())
                 .isTrue();
-        assertThat(apart.setAside(shell, new Action.SetAside(POD, path, "old"), DEADLINE))
+        assertThat(apart.change(shell, new Action.SetAside(POD, path, "old"), DEADLINE))
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(wal).doesNotExist();
         assertThat(data.resolve("wal.old")).isNotEmptyDirectory();
@@ -264,6 +264,6 @@ final class ContainerVolumeScriptsTest {
     }
 
     private CallOutcome setAside(ContainerShell shell) {
-        return scripts.setAside(shell, new Action.SetAside(POD, path, "old"), DEADLINE);
+        return scripts.change(shell, new Action.SetAside(POD, path, "old"), DEADLINE);
     }
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Runs a container's commands on this machine, and never as root.
-record LocalContainerShell(List<String> prefix) implements ContainerShell {
-    private static final String NOBODY = "65534";
+record LocalContainerShell(List<String> prefix, Tools tools) implements ContainerShell {
+    private static final String NAMELESS_USER = "61001";
 
     enum Tools {
         GNU,
@@ -32,24 +32,24 @@ record LocalContainerShell(List<String> prefix) implements ContainerShell {
             Files.copy(Path.of(System.getenv().getOrDefault("QUORATE_BUSYBOX", "/bin/busybox")), busybox);
         }
         if (System.getProperty("user.name").equals("root")) {
-            new ProcessBuilder("chown", "-R", NOBODY, folder.toString()).start().waitFor();
-            prefix.addAll(List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"));
+            new ProcessBuilder("chown", "-R", NAMELESS_USER, folder.toString()).start().waitFor();
+            prefix.addAll(List.of("setpriv", "--reuid=" + NAMELESS_USER, "--regid=" + NAMELESS_USER, "--clear-groups"));
         }
         if (tools == Tools.BUSYBOX) {
             prefix.add(busybox.toString());
         }
-        return new LocalContainerShell(prefix);
+        return new LocalContainerShell(prefix, tools);
     }
 
     @Override
     public Result run(List<String> command, Input stdin, Output stdout, Duration deadline) {
         var builder = new ProcessBuilder(new ArrayList<>(prefix))
                 .directory(Path.of("/").toFile());
-        builder.command().addAll(command);
+        command.stream().map(this::hideOtherPrograms).forEach(builder.command()::add);
         try {
             var process = builder.start();
             CompletableFuture.delayedExecutor(deadline.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(process::destroyForcibly);
+                    .execute(process.toHandle()::destroyForcibly);
             var writer = Thread.ofPlatform().daemon().start(() -> write(stdin, process));
             stdout.readFrom(process.getInputStream());
             process.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -60,6 +60,11 @@ record LocalContainerShell(List<String> prefix) implements ContainerShell {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Takes the PATH out of the script, or this machine would supply what BusyBox lacks.
+    private String hideOtherPrograms(String word) {
+        return tools == Tools.BUSYBOX ? word.replace("status=none)", "status=none | sed 's|^PATH=[^;]*|PATH=/none|')") : word;
     }
 
     private static void write(Input stdin, Process process) {

@@ -10,12 +10,15 @@ import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decides from the pod as it is now whether an action is done already, must not be done, or is to be sent.
 record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
     private static final Optional<CallOutcome> SEND = Optional.empty();
     private static final Optional<CallOutcome> DONE = Optional.of(new CallOutcome.Done(List.of()));
     private static final String START_OVER = ". Say `abort`, and then ask for the repair again.";
+    private static final Set<Class<?>> ON_VOLUME = Set.of(Action.SetAside.class, Action.PutBack.class, Action.CopyData.class, Action.CommitLog.class, Action.SendSnapshot.class, Action.RestoreData.class);
+    private static final Set<String> ABOUT_TO_START = Set.of("", "ContainerCreating", "PodInitializing");
 
     /// `focus` names the plan's helper.
     static CallOutcome run(
@@ -47,26 +50,29 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
     private CallOutcome execute(Action.OnHost action, Optional<HostFocus> focus) throws KubernetesException {
         if (action instanceof PodAction change) {
             var settled = judge(change);
-            if (settled.isEmpty()) {
-                PodChanger.change(access.writer(), change, pod, requests);
+            if (settled.isPresent()) {
+                return settled.get();
             }
-            return settled.orElseGet(DONE::orElseThrow);
+            if (change instanceof PodAction.DiscardSnapshot) {
+                return runScript(change, change.pod().helper());
+            }
+            PodChanger.change(access.writer(), change, pod, requests);
+            return DONE.orElseThrow();
         }
-        return action.as(Action.SetAside.class)
-                .flatMap(aside -> focus.map(helper -> setAside(aside, helper.unit())))
-                .orElseGet(() -> new CallOutcome.Refused(
-                        "this step is for a host, and " + pod.name() + " is a pod" + START_OVER));
+        if (focus.isEmpty() || !ON_VOLUME.contains(action.getClass())) {
+            return new CallOutcome.Refused("this step is for a host, and " + pod.name() + " is a pod" + START_OVER);
+        }
+        var helper = focus.get().unit();
+        // A script cannot see the processes of another container, so only the pod's status shows that etcd is down.
+        return requireHelper(helper)
+                .or(() -> action instanceof Action.SendSnapshot ? SEND : requireStopped())
+                .or(() -> action.as(Action.RestoreData.class).flatMap(this::requireToolSucceeded))
+                .orElseGet(() -> runScript(action, helper));
     }
 
-    /// The script cannot see the processes of another container, so only the pod's status shows that etcd is down.
-    private CallOutcome setAside(Action.SetAside action, String helper) {
-        return requireHelper(helper)
-                .or(this::requireStopped)
-                .orElseGet(() -> access.scriptsFor(pod)
-                        .setAside(
-                                access.writer().shell(pod.namespace(), pod.name(), helper),
-                                action,
-                                requests.timeLeft()));
+    private CallOutcome runScript(Action.OnHost action, String helper) {
+        return access.scriptsFor(pod)
+                .change(access.writer().shell(pod.namespace(), pod.name(), helper), action, requests.timeLeft());
     }
 
     /// Returns the outcome if nothing is to be sent.
@@ -85,8 +91,8 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.HoldLostPod hold ->
                 pod.uid().equals(hold.podUid()) ? (isHeld ? DONE : SEND) : refuseOtherPod();
             case PodAction.RunRestoreTool run ->
-                requireHelper(target.helper()).or(() -> pod.hasContainer(run.container()) ? DONE : SEND);
-            case PodAction.DiscardSnapshot _ -> refuse("no plan has sent a snapshot to " + pod.name());
+                requireHelper(target.helper()).or(() -> judgeTool(run));
+            case PodAction.DiscardSnapshot discard -> requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
             case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);
@@ -108,6 +114,27 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         return pod.listStarts(action.container()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded)
                 ? requireStopped()
                 : DONE;
+    }
+
+    /// A tool that has failed is not run again, because it refuses the directory that it has left.
+    private Optional<CallOutcome> judgeTool(PodAction.RunRestoreTool action) {
+        return pod.facts().repair().find(action.container())
+                .flatMap(tool -> tool.hasEnded() ? requireToolSucceeded(action.restore()).or(() -> DONE) : DONE);
+    }
+
+    /// The files of a tool that was interrupted can look complete.
+    private Optional<CallOutcome> requireToolSucceeded(Action.RestoreData restore) {
+        var hasSucceeded = pod.findTool(restore)
+                .filter(tool -> tool.state() instanceof PodFacts.Exited exit && exit.code() == 0)
+                .isPresent();
+        return hasSucceeded ? SEND : requireToolIdle(restore).or(() -> refuse(restore.program() + " has not restored the snapshot in " + pod.name()));
+    }
+
+    /// A container that cannot start must not block an abort. If it starts later, it finds no snapshot.
+    private Optional<CallOutcome> requireToolIdle(Action.RestoreData restore) {
+        return pod.findTool(restore)
+                .filter(tool -> tool.isRunning() || (tool.state() instanceof PodFacts.Waiting(var reason, _) && ABOUT_TO_START.contains(reason)))
+                .map(tool -> new CallOutcome.NotNow("the container " + tool.name() + " of " + pod.name() + " is still restoring the snapshot"));
     }
 
     /// The volume is checked at a repetition too, because a deleted claim lasts until its pod is gone.

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.plan.Action;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -51,6 +52,14 @@ record PodObject(PodFacts facts, JsonNode json) {
         return facts.repair().containers().stream()
                 .filter(one -> one.name().matches(Pattern.quote(container) + "(-\\d+)?"))
                 .toList();
+    }
+
+    /// Returns the newest container that RunRestoreTool has added for this restore.
+    Optional<PodRepairFacts.Ephemeral> findTool(Action.RestoreData restore) {
+        return Fields.items(json.at("/spec/ephemeralContainers"))
+                .filter(one -> Fields.items(one.path("command")).anyMatch(word -> word.asText().equals(restore.stagingDirectory())))
+                .reduce((_, later) -> later)
+                .flatMap(one -> facts.repair().find(one.path("name").asText()));
     }
 
     /// Returns the data volume, if an ephemeral container can mount it.

@@ -57,6 +57,7 @@ record PodPatches(PodObject pod) {
 
     Patch runTool(PodAction.RunRestoreTool action, PodTemplate.Volume data) {
         var tool = copyOfEtcd(List.of("securityContext", "imagePullPolicy"), action.container(), action.image());
+        setVariable(tool.withArrayProperty("env"), "ETCDCTL_API", "3");
         return addOnVolume(tool, action.command(), data);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Works on a member's data from a container that has mounted its volume. Only `setAside` changes anything. The other
+/// Works on a member's data from a container that has mounted its volume. Only `change` changes anything. The other
 /// methods match those of [HostReader]; `host` names the pod in messages.
 ///
 /// A container does not see the processes of another, and on some file systems not even their locks. So the caller
@@ -38,7 +38,8 @@ public interface VolumeScripts {
     /// Tries `MovableData` and `Space`. Any other probe is `Untried`.
     Map<Probe, Probe.Result> probe(ContainerShell shell, List<Probe> probes, Duration deadline);
 
-    CallOutcome setAside(ContainerShell shell, Action.SetAside action, Duration deadline);
+    /// Runs an action on the data directory. RestoreData only moves into place what RunRestoreTool has made.
+    CallOutcome change(ContainerShell shell, Action.OnHost action, Duration deadline);
 
     sealed interface Look {}
 

@@ -2,6 +2,8 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.recording.RunRecorder;
@@ -27,14 +29,16 @@ final class JournalRecorder implements AutoCloseable {
         this.spool = spool;
     }
 
-    /// Starts listening if the action starts a unit; at most once per step.
+    /// Starts listening if the action starts a unit or a container; at most once per step.
     void startFollowing(Mark mark, Action action) {
         var effects = action.effects();
-        if (!mark.isUndo() && effects.starts().isPresent() && batcher.isEmpty()) {
+        var unit = action instanceof PodAction.RunRestoreTool tool
+                ? Optional.of(tool.container())
+                : effects.starts().map(Effects.Lifecycle.Started::unit);
+        if (!mark.isUndo() && unit.isPresent() && batcher.isEmpty()) {
             followedHost = effects.host();
             annotator = new PublishErrorAnnotator();
-            var unit = effects.starts().get().unit();
-            batcher = Optional.of(new JournalBatcher(hosts, followedHost.orElseThrow(), unit, () -> spool.create(run)));
+            batcher = Optional.of(new JournalBatcher(hosts, followedHost.orElseThrow(), unit.get(), () -> spool.create(run)));
         }
     }
 

@@ -8,6 +8,7 @@ import static dev.quorate.deploy.statefulset.WritableKubernetes.peerUrl;
 import static dev.quorate.deploy.statefulset.WritableKubernetes.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;
@@ -17,15 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class PodActionsTest {
     private static final CallOutcome DONE = new CallOutcome.Done(List.of());
-    private static final Action.SetAside SET_ASIDE = new Action.SetAside(HOST, "/var/lib/etcd/data", "quorate-1");
+    private static final String DATA = "/var/lib/etcd/data";
+    private static final Action.SetAside SET_ASIDE = new Action.SetAside(HOST, DATA, "quorate-1");
     private static final PodAction RECREATE = new PodAction.RecreatePod(TARGET, peerUrl());
     private static final PodAction RELEASE = new PodAction.ReleasePod(TARGET);
+    private static final Action.OnHost SEND = new Action.SendSnapshot(HOST, "/saved.db", "0".repeat(64), DATA, "sent.db");
+    private static final Action.RestoreData RESTORE = new Action.RestoreData(HOST, DATA, "sent.db", "etcdutl", "", "etcd-1", "etcd-1=" + peerUrl(), "anew", peerUrl(), 0);
+    private static final PodAction TOOL = new PodAction.RunRestoreTool(TARGET, "restore-1", "etcd:usual", RESTORE);
+    private static final PodAction DISCARD = new PodAction.DiscardSnapshot(TARGET, RESTORE);
 
     private final WritableKubernetes api = new WritableKubernetes("wiped");
     private final String uid = api.uid();
@@ -57,7 +64,7 @@ final class PodActionsTest {
             pod.withObject("/metadata").put("uid", "next");
             pod.withObject("/spec").remove("ephemeralContainers");
         });
-        List.<Action.OnHost>of(planned, hold(), start(), SET_ASIDE)
+        List.<Action.OnHost>of(planned, hold(), start(), SET_ASIDE, SEND, TOOL, RESTORE, DISCARD, new PodAction.HoldLostPod(TARGET, uid))
                 .forEach(action -> assertRefused(action, "not the pod that this plan has checked"));
         assertThat(List.of(api.act(RECREATE), api.act(RELEASE))).containsOnly(DONE);
         assertThat(api.sent).isEmpty();
@@ -82,11 +89,51 @@ final class PodActionsTest {
         assertThat(api.scripts.ran).isEmpty();
 
         assertThat(api.report("etcd", "waiting").act(SET_ASIDE)).isEqualTo(DONE);
-        assertThat(api.scripts.ran).containsExactly("setAside in quorate-helper-1");
+        assertThat(api.scripts.ran).containsExactly("SetAside in quorate-helper-1");
         api.scripts.ran.clear();
         assertThat(api.act(start())).isEqualTo(DONE);
         api.report("join-1", "running");
         assertRefused(SET_ASIDE, "its container join-1 runs");
+    }
+
+    @Test
+    void beside_a_running_etcd_only_a_snapshot_comes_and_goes() {
+        api.withHelper();
+        var onData = List.<Action.OnHost>of(new Action.PutBack(HOST, DATA, "old"), new Action.CopyData(HOST, DATA, "old"), new Action.CommitLog(HOST, DATA));
+        onData.forEach(action -> assertRefused(action, "is not held"));
+        assertRefused(RESTORE, "is not held");
+        assertThat(List.of(api.act(SEND), api.act(DISCARD))).containsOnly(DONE);
+        assertThat(api.scripts.ran).containsExactly("SendSnapshot in quorate-helper-1", "DiscardSnapshot in quorate-helper-1");
+        assertThat(onData.stream().map(api.held()::act)).containsOnly(DONE);
+    }
+
+    @Test
+    void the_tool_runs_once_and_its_files_are_left_alone_until_it_has_ended() {
+        api.held();
+        assertRefused(RESTORE, "etcdutl has not restored");
+        assertSentOnce(TOOL, "patch pods/etcd-1/ephemeralcontainers " + uid);
+        assertThat(api.act(DISCARD)).isInstanceOf(CallOutcome.NotNow.class);
+        api.report("restore-1", "running");
+        assertThat(List.of(api.act(RESTORE), api.act(DISCARD))).hasOnlyElementsOfType(CallOutcome.NotNow.class);
+        reportTool("terminated", state -> state.put("exitCode", 0));
+        assertThat(List.of(api.act(TOOL), api.act(RESTORE))).containsOnly(DONE);
+        assertThat(api.scripts.ran).containsExactly("RestoreData in quorate-helper-1");
+    }
+
+    @Test
+    void after_a_tool_that_fails_or_cannot_start_the_snapshot_can_only_be_discarded() {
+        assertThat(api.held().act(TOOL)).isEqualTo(DONE);
+        reportTool("terminated", state -> state.put("exitCode", 137));
+        assertRefused(TOOL, "Say `abort`");
+        assertRefused(RESTORE, "etcdutl has not restored");
+        assertThat(api.act(DISCARD)).isEqualTo(DONE);
+        reportTool("waiting", state -> state.put("reason", "ErrImagePull"));
+        assertThat(api.act(DISCARD)).isEqualTo(DONE);
+    }
+
+    @Test
+    void a_lost_pod_is_held_without_a_helper() {
+        assertSentOnce(new PodAction.HoldLostPod(TARGET, uid), "patch pods/etcd-1 " + uid);
     }
 
     @Test
@@ -174,7 +221,7 @@ final class PodActionsTest {
                 WritableKubernetes.POD,
                 pod -> pod.withArray("/spec/containers/0/command").add("--wal-dir=/var/lib/etcd/wal"));
 
-        api.held().act(new Action.SetAside(WritableKubernetes.HOST, "/var/lib/etcd/data", "old"));
+        api.held().act(new Action.SetAside(WritableKubernetes.HOST, DATA, "old"));
 
         assertThat(api.scripts.walDirectory).isEqualTo("/var/lib/etcd/wal");
     }
@@ -211,11 +258,15 @@ final class PodActionsTest {
     @Test
     void actions_for_hosts_other_pods_and_clusters_without_a_configuration_are_refused() {
         api.held();
-        assertRefused(new Action.PutBack(HOST, "/var/lib/etcd/data", "quorate-1"), "is a pod");
+        assertRefused(new Action.BackUpData(HOST, DATA, "quorate-1"), "is a pod");
         var elsewhere = new PodTarget(HOST, "other", "etcd-1", "etcd", WritableKubernetes.HELPER);
         assertRefused(new PodAction.ReleasePod(elsewhere), "the plan is for the pod other/etcd-1");
         assertThat(api.recorded.hosts(api.clock).execute(RELEASE, WritableKubernetes.DEADLINE))
                 .isInstanceOf(CallOutcome.Refused.class);
+    }
+
+    private void reportTool(String state, Consumer<ObjectNode> details) {
+        api.report("restore-1", state).recorded.edit(POD, pod -> details.accept((ObjectNode) pod.at("/status/ephemeralContainerStatuses").findValue(state)));
     }
 
     private void assertSentOnce(PodAction action, String request) {
@@ -229,6 +280,6 @@ final class PodActionsTest {
                         CallOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains(why));
         assertThat(api.sent).isEmpty();
-        assertThat(api.scripts.ran).noneMatch(script -> script.startsWith("setAside"));
+        assertThat(api.scripts.ran).isEmpty();
     }
 }

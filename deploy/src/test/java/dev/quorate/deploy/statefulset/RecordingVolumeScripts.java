@@ -81,7 +81,7 @@ final class RecordingVolumeScripts implements VolumeScripts {
     }
 
     @Override
-    public CallOutcome setAside(ContainerShell shell, Action.SetAside action, Duration deadline) {
-        return note("setAside", shell, new CallOutcome.Done(List.of()));
+    public CallOutcome change(ContainerShell shell, Action.OnHost action, Duration deadline) {
+        return note(action.getClass().getSimpleName(), shell, new CallOutcome.Done(List.of()));
     }
 }

@@ -37,13 +37,14 @@ public enum HostScript {
     CHANGE_OWNER("change/change-owner"),
     CHANGE_CERTIFICATES("change/change-certificates", "read/links", "change/take-aside"),
     RENAME_DATA("change/rename-data", "read/holders"),
-    COPY_DATA("change/copy-data", "read/on-data", "read/holders"),
+    COPY_DATA("change/copy-data", "read/on-data", "read/holders", "change/take-turns"),
     COMMIT_LOG("change/commit-log", "read/on-data"),
     BACK_UP_DATA("change/back-up-data", "read/on-data"),
     WRITE_SETTINGS("change/write-settings"),
     ENABLE("change/enable", "read/containers", "change/unlock"),
-    RECEIVE_SNAPSHOT("change/receive-snapshot", "read/on-data"),
-    RESTORE_DATA("change/restore-data", "read/on-data", "read/restore-tool"),
+    RECEIVE_SNAPSHOT("change/receive-snapshot", "read/on-data", "change/take-turns"),
+    DISCARD_SNAPSHOT("change/discard-snapshot", "read/on-data", "change/take-turns"),
+    RESTORE_DATA("change/restore-data", "read/on-data", "read/restore-tool", "change/take-turns"),
     /// This fragment runs before each action, never alone.
     READY("change/ready"),
     /// This fragment runs between an action and the observation after it, never alone.

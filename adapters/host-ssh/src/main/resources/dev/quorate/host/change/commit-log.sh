@@ -15,6 +15,6 @@ as_owner test -w "$log" || no "the owner of $directory may not write $log"
 there=$(as_owner od -An -v -tx1 -j "$offset" -N 8 -- "$log") || no "$log is shorter than it was"
 [ "$(printf %s "$there" | tr -d ' \n')" = "$found" ] || no "$log has changed since it was read"
 # Not with dd's own seek: below its block size that empties the file.
-as_owner truncate --size="$offset" -- "$log" || exit 4
+as_owner truncate -s "$offset" -- "$log" || exit 4
 printf %s "$records" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=append conv=notrunc,fsync status=none || exit 4
 echo "all entries in $log are now marked as committed"

@@ -4,15 +4,17 @@
 suffix=$2
 # A CRC finds accidental damage at a small part of SHA-256's cost. No hash beside the copy would stop a forger.
 # 0.tmp or 1.tmp is 64 MB of space for etcd's next log file, and holds no data.
-checksums() { as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r cksum --' "$1"; }
+checksums() {
+  as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r "$1" --' "$1" "${kind%sum}sum"
+}
 fits() {
   case $2 in
-    *.sha256) as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2" ;;
+    *.sha256) as_owner sh -c 'cd -- "$0" && sha256sum -c -- "$1"' "$1" "$2" > /dev/null 2>&1 ;;
     *) found=$(checksums "$1") && [ -n "$found" ] && [ "$found" = "$(as_owner cat -- "$2")" ] ;;
   esac
 }
-# Byte by byte; diff is not on every host.
-has_diff() { command -v diff > /dev/null; }
+# Byte by byte; diff is not on every host, and BusyBox's lacks these options.
+has_diff() { ! in_pod && command -v diff > /dev/null; }
 same() { as_owner diff -rq --no-dereference --exclude='[01].tmp' -- "$from" "$part" > /dev/null; }
 
 # Makes $part and its checksums, verified and on disk. A subshell, whose end comes before our traps.
@@ -21,7 +23,8 @@ make_part() (
   { found=$(checksums "$from") && printf '%s\n' "$found" | as_owner tee -- "$draft" > /dev/null; } &
   summing=$!
   # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
-  { as_owner cp -a --sparse=always -- "$from" "$part" || exit 1; ! has_diff || same || exit 3; } &
+  if in_pod; then set --; else set -- --sparse=always; fi
+  { as_owner cp -a "$@" -- "$from" "$part" || exit 1; ! has_diff || same || exit 3; } &
   # The disk takes longest, and by itself the kernel would begin to write late. It reports an error to one sync only.
   while sleep 0.05 && kill -0 $! 2> /dev/null; do as_owner sync -f -- "$directory" || exit 4; done
   wait $! || exit
@@ -30,15 +33,21 @@ make_part() (
   as_owner sync -f -- "$part" || exit 4
 )
 
+# rename-data.sh moves the notes of Bitnami's scripts with the data, so a copy that is put back needs its own.
+copy_notes() {
+  for note in "$directory/member_id" "$directory/../member_removal.log"; do
+    [ ! -f "$note" ] || { cp -p -- "$note" "$note.$suffix" && sync -- "$note.$suffix"; } || return
+  done
+}
+
 copy() { # FOLDER UNUSED-FOLDER
   from=$1 directory=${1%/*} to=$1.$suffix part=${1%/*}/.${1##*/}.$suffix.part
   [ -d "$from" ] || no "$from does not exist"
   [ -n "$(find "$from" -type f -print -quit)" ] || no "$from holds no files"
-  # Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
-  exec 9< "$directory"
-  flock 9 || no "$directory could not be locked"
-  # Up to 0.4.0, the checksums were those of sha256sum.
+  await_turn "$directory"
+  # Up to 0.4.0, the checksums were those of sha256sum. Debian's BusyBox has no cksum.
   kind='cksum'
+  command -v cksum > /dev/null || kind=sha256
   if [ -e "$to.sha256" ] || { [ -e "$to" ] && [ -e "$part.sha256" ]; }; then kind=sha256; fi
   sums=$to.$kind draft=$part.$kind
   if [ -e "$to" ] && [ -e "$sums" ]; then
@@ -81,6 +90,7 @@ copy() { # FOLDER UNUSED-FOLDER
     as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; the partial result was discarded"
     trap - EXIT
   fi
+  if in_pod && [ "${from##*/}" = member ]; then copy_notes || exit 4; fi
   as_owner mv -T -- "$draft" "$sums" || { echo "$to is complete, but its checksum file could not be renamed" >&2; exit 4; }
   sync -- "$directory"
   echo "$to: $(as_owner cat -- "$sums" | wc -l) files, $(du -sk -- "$to" | cut -f1) KiB, sha256 of its checksums $(

@@ -2,7 +2,7 @@
 # file of that name in it, or from a database that was set aside, member.SUFFIX/snap/db. It gets its name last: where it
 # is, it is whole. IDS is the record in its log that says whose log it is, in hex.
 # Exit 3: no, and nothing was changed; 4: half done.
-directory=$1 snapshot=$1/$2 program=$3 owner=$4 name=$5 list=$6 token=$7 url=$8 bump=$9
+directory=$1 source=$2 snapshot=$1/$2 program=$3 owner=$4 name=$5 list=$6 token=$7 url=$8 bump=$9
 shift 9
 ids=$1
 member=$directory/member part=$directory/.restored-$token
@@ -14,12 +14,32 @@ is_ours() {
 }
 give() { [ "$owner" = root ] || as_owner chown -- "$owner:" "$directory" || half "$member is restored, but $directory could not be given to $owner"; }
 
-id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
+# In a pod, the tool has run in a container of its own. Its result is kept after a failure, because it cannot run again.
+# The log moves last, since the log is what shows that the step is done.
+move_into_place() {
+  wal=${QUORATE_WAL:-$member/wal}
+  [ ! -e "$wal" ] || is_ours "$wal" || no "$wal already exists; move it aside first"
+  if [ ! -e "$member" ] && [ ! -L "$member" ]; then
+    [ -f "$part/member/snap/db" ] || no "$program has left no restored data in $part"
+    is_ours "$part/member/wal" || no "$program restored a member with another id than planned"
+    sync -f -- "$part" || no "the data could not be synced to disk"
+    mv -nT -- "$part/member" "$member"
+    [ ! -e "$part/member" ] || no "$part/member could not be renamed to $member"
+  fi
+  if [ ! -e "$wal" ]; then
+    is_ours "$member/wal" 2> /dev/null || no "$member already exists; move it aside first"
+    mkdir -p -- "${wal%/*}" && mv -T -- "$member/wal" "$wal" || half "the log could not be moved to $wal"
+  fi
+  sync -f -- "$member" || half "$member could not be synced to disk"
+  discard_restore "$directory" "$source" "$token" || half "$member is restored, but the temporary files could not be deleted"
+}
+finish() { echo "$member is restored from $snapshot as member $name of a new cluster"; exit 0; }
+
+in_pod || id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
 [ -d "$directory" ] || no "$directory does not exist"
+await_turn "$directory"
+if in_pod; then move_into_place; finish; fi
 use_tool "$directory" "$program" "$owner" rw
-# Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
-exec 9< "$directory"
-flock 9 || no "$directory could not be locked"
 if [ -e "$member" ] || [ -L "$member" ]; then
   is_ours "${QUORATE_WAL:-$member/wal}" || no "$member already exists; move it aside first"
   give
@@ -51,5 +71,4 @@ as_owner mv -nT -- "$part/member" "$member"
 [ ! -e "$part/member" ] || no "$part/member could not be renamed to $member; the partial result was discarded"
 sync -- "$directory"
 give
-echo "$member is restored from $snapshot as member $name of a new cluster"
-exit 0
+finish

@@ -8,11 +8,13 @@ set -u
 umask 077
 cd /
 no() { echo "$1" >&2; exit 3; }
+in_pod() { [ -n "${QUORATE_IN_POD:-}" ]; }
 echo begun
 
-command -v namei >/dev/null || no "there is no namei on this host"
+in_pod || command -v namei >/dev/null || no "there is no namei on this host"
 # Of all directories and links on the way: the first user who is not root, or one of root's that others may write in.
 keeper_of() {
+  ! in_pod || return 0 # A helper has the security context of etcd, and no volume but this one.
   namei -mo -- "$1" | awk '
     length($1) != 10 || $2 == "-" { next }
     $2 != "root" { print $2; exit }
