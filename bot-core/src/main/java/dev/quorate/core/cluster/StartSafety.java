@@ -98,7 +98,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 data.end().filter(end -> end.term() <= 1).isPresent()
                         ? Optional.empty()
                         : checkWalReadable(data).or(() -> checkAgainstOthers(wal));
-            case RECOVER -> checkWalReadable(data).or(() -> checkAgainstOthers(wal));
+            // The only member restarts when its pod is deleted, and there is nothing to compare it with.
+            case RECOVER ->
+                servesAlone(wal) ? Optional.empty() : checkWalReadable(data).or(() -> checkAgainstOthers(wal));
             case UNDO_RECOVERY ->
                 checkWalReadable(data).or(() -> checkNotEmptied(data, wal)).or(() -> checkAgainstOthers(wal));
             case REJOIN ->
@@ -107,6 +109,13 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                         .or(this::checkNotCopied)
                         .or(() -> checkAgainstOthers(wal));
         });
+    }
+
+    private boolean servesAlone(HostView.WalIdentity wal) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.members().size() == 1
+                && health.member(wal.member()).isPresent()
+                && seen.isServingAt(host());
     }
 
     /// Whether the member that was added has run as a voter since, and has lost its data again.

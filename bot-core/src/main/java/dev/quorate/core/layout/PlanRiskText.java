@@ -7,6 +7,7 @@ import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import java.time.Duration;
@@ -90,7 +91,8 @@ record PlanRiskText(Plan plan) {
             case Action.RemoveMember _ -> "remove member " + host;
             case Action.Promote _, Action.AddVoter _ -> "make " + host + " a voting member";
             case Action.Compact _ -> "delete the old revisions of all keys";
-            case Action.StartAlone _ -> "start " + host + " as the only member";
+            case PodAction.RecreatePod _ when plan.makesItAnew() -> "start the restored cluster";
+            case Action.StartAlone _, PodAction.StartInPod _ -> "start " + host + " as the only member";
             case Action.Start _ ->
                 plan.makesItAnew() ? "start the restored cluster" : "start " + host + ", which completes the upgrade";
             default -> plan.step(number).title();

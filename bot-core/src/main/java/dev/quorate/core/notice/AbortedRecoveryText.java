@@ -1,7 +1,9 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.run.RunProgress;
 import java.util.Optional;
 import java.util.Set;
@@ -27,18 +29,25 @@ final class AbortedRecoveryText {
             return "";
         }
         var start = startAloneActionAt(progress, number).orElseThrow();
+        if (progress.left().contains(number + 1) && start instanceof PodAction) {
+            return " " + start.host() + " keeps its data, but its pod is still held.";
+        }
         return progress.left().contains(number + 1)
                 ? " " + start.host()
                         + " keeps its data, but force-new-cluster may still be set there. Do not add a member until"
                         + " that setting is removed. To find the drop-in that sets it, run `systemctl cat "
-                        + start.unit() + "` there."
+                        + start.effects().starts().orElseThrow().unit() + "` there."
                 : " " + start.host()
                         + (stopped.contains(start.host())
                                 ? " keeps all its data. It is the only member, and force-new-cluster is no longer set."
                                 : " keeps running alone with all its data, without force-new-cluster.");
     }
 
-    private static Optional<Action.StartAlone> startAloneActionAt(RunProgress progress, int number) {
-        return progress.plan().step(number).action().as(Action.StartAlone.class);
+    private static Optional<Action.OnHost> startAloneActionAt(RunProgress progress, int number) {
+        return progress.plan()
+                .step(number)
+                .action()
+                .as(Action.OnHost.class)
+                .filter(action -> action.change() instanceof Change.StandAlone);
     }
 }

@@ -274,7 +274,8 @@ public sealed interface ClusterCheck extends Check {
         }
     }
 
-    /// The cluster has this one member and no other, and it is healthy.
+    /// The cluster has this one member and no other, and it is healthy. NOBODY stands for the member of a pod whose
+    /// volume was not read for the plan.
     record StandsAlone(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
@@ -284,10 +285,10 @@ public sealed interface ClusterCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkWithQuorum(seen, health -> {
-                var isAlone =
-                        health.members().size() == 1 && health.member(member).isPresent();
+                var isAlone = health.members().size() == 1
+                        && (member.isNobody() || health.member(member).isPresent());
                 return isAlone && health.quorum().healthy() == 1
-                        ? Verdict.holds(VerdictFactory.describeMember(health, member)
+                        ? Verdict.holds(health.members().getFirst().where()
                                 + " is the only member and healthy, revision " + health.revision())
                         : Verdict.not(health.quorum().words() + "; the members are "
                                 + VerdictFactory.describeMembers(health) + explainLeftoverLearner(health));

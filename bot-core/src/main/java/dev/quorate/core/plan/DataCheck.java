@@ -96,7 +96,11 @@ public sealed interface DataCheck extends Check {
             }
             for (var other : others) {
                 var found = storedCopyOn(seen, other);
-                if (found.isEmpty() && !isDamaged(seen, other)) {
+                // A plan names every pod, and only those hosts on which it has seen a log.
+                var isEmptyVolume = seen.pod(other).isPresent()
+                        && seen.data(other).isPresent()
+                        && seen.wal(other).isEmpty();
+                if (found.isEmpty() && !isDamaged(seen, other) && !isEmptyVolume) {
                     return VerdictFactory.reportUnreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {

@@ -124,6 +124,9 @@ public record Plan(
     public Optional<HostFocus> focusOf(Step step) {
         return step.effects()
                 .host()
+                .or(() -> step.after() instanceof PodCheck check
+                        ? Optional.of(check.pod().host())
+                        : Optional.empty())
                 .flatMap(at ->
                         focus.stream().filter(host -> host.address().equals(at)).findFirst());
     }
@@ -178,6 +181,8 @@ public record Plan(
         return focus.stream()
                 .map(HostFocus::address)
                 .filter(host -> makesItAnew() && !founders().contains(host))
+                .filter(host -> actions(PodAction.StartInPod.class)
+                        .noneMatch(join -> join.host().equals(host)))
                 .toList();
     }
 

@@ -12,6 +12,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.StatefulSetPod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,6 +141,9 @@ public sealed interface RecoveryCheck extends Check {
             if (seen.answeringAs(member).isPresent()) {
                 return Verdict.holds(host + " answers");
             }
+            if (seen.pod(host).isPresent()) {
+                return checkPod(seen, seen.pod(host).get());
+            }
             return VerdictFactory.checkUnit(
                     seen,
                     host,
@@ -145,6 +151,20 @@ public sealed interface RecoveryCheck extends Check {
                             ? Verdict.holds(unit.name() + " is active, but etcd does not answer me")
                             : Verdict.not(host + " does not answer yet; " + unit.name() + " is " + unit.activeState()
                                     + " (" + unit.subState() + ")"));
+        }
+
+        /// Kubernetes does not tell when etcd is ready, so one that keeps running is taken to be.
+        private Verdict checkPod(ClusterState seen, PodFacts pod) {
+            if (!seen.isUnresponsiveAt(host)) {
+                return Verdict.holds(host + " answers");
+            }
+            var earlier = seen.at().minus(Duration.ofMinutes(1));
+            var keepsRunning = pod.repair()
+                    .joinContainers()
+                    .anyMatch(one -> one.state() instanceof PodFacts.Running(var since) && since.isBefore(earlier));
+            return VerdictFactory.holdsIf(
+                    keepsRunning,
+                    "etcd does not answer me, and " + pod.name() + " " + new StatefulSetPod(pod).describeState());
         }
     }
 

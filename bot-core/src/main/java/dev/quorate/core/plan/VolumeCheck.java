@@ -52,12 +52,12 @@ public sealed interface VolumeCheck extends Check {
         }
     }
 
-    /// The volume has the intact data of a voter of this cluster. `revision` is what a restore would bring back, and
-    /// the data is not certainly behind that.
+    /// The volume has the intact data of a voter of this cluster. It is not certainly behind `revision`, which
+    /// the card has promised.
     record UsableSource(Address host, ClusterId cluster, long revision) implements VolumeCheck {
         @Override
         public String words() {
-            return host + " has intact data of this cluster, and no backup is newer";
+            return host + " has intact data of this cluster, up to revision " + revision + " at least";
         }
 
         @Override
@@ -95,7 +95,7 @@ public sealed interface VolumeCheck extends Check {
             }
             return Copy.atRevision(Optional.of(cluster), revision, seen.lineage())
                             .isAheadOf(copy)
-                    ? halt(host + " has only " + copy.words() + ", and I can restore revision " + revision)
+                    ? halt(host + " has only " + copy.words() + ", and the cluster has had revision " + revision)
                     : Verdict.holds(host + " has " + copy.words());
         }
     }

@@ -156,6 +156,11 @@ record PastRun(
         var plan = run.plan();
         var starts = IntStream.rangeClosed(1, plan.steps().size())
                 .filter(number -> plan.step(number).effects().starts().isPresent())
+                .filter(number -> plan.step(number)
+                        .effects()
+                        .host()
+                        .filter(plan.founders()::contains)
+                        .isPresent())
                 .boxed()
                 .toList();
         var standing = starts.stream()

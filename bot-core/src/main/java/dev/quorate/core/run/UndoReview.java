@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
@@ -88,6 +90,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
             case Action.LockStart(var host, _, _) -> judgeStop(number, host);
             case Action.UpdatePeerUrl(var member, var url) -> judgePeerUrl(member, url);
             case Action.RestoreCertificates restore -> judgeCertificates(restore);
+            case PodAction.ReleasePod release -> judgeRelease(number, release.pod());
             // The gate or the guard decides.
             case Action.UnmaskAndStart _, Action.Enable _, Action.RemoveAdded _ -> new Harmless();
             // A running etcd uses none of these. The end of an abort locks a stopped one that must not start.
@@ -113,6 +116,20 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
         // The guard protects the quorum from the undo of any other step, and lets a person decide.
         return plan.step(number).risk() == Risk.DISASTER && !plan.makesItAnew() && isNeededForQuorum(host)
                 ? new Harmful("etcd on " + host + " serves clients, and the cluster has no quorum without it")
+                : new Harmless();
+    }
+
+    /// The gate cannot read a pod once it is released, so it could not judge the election among several. Those that
+    /// served together before the plan are no risk to each other.
+    private Result judgeRelease(int number, PodTarget pod) {
+        var step = plan.step(number);
+        var hasServed = plan.start().seats().stream()
+                .anyMatch(seat -> seat.healthy() && seat.address().equals(pod.host()));
+        return step.risk() == Risk.DISASTER
+                        && step.effects().stops()
+                        && !hasServed
+                        && !(seen.health() instanceof ClusterHealth.Clear)
+                ? new Harmful("there is no quorum, and the hold protects the data of " + pod.name())
                 : new Harmless();
     }
 

@@ -13,6 +13,8 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Risk;
@@ -157,7 +159,17 @@ final class RunObserver implements AutoCloseable {
         // Without a quorum, only what the bot remembers can tell whether a copy lacks writes.
         var judgesStart =
                 Stream.of(step.get().before(), step.get().after()).anyMatch(CureCheck.SafeToStart.class::isInstance);
-        return judgesStart && read.health() instanceof ClusterHealth.NoQuorum ? withPast.apply(read) : read;
+        var needsPast = (judgesStart && read.health() instanceof ClusterHealth.NoQuorum) || comparesVolumes(step.get());
+        return needsPast ? withPast.apply(read) : read;
+    }
+
+    /// Planning has placed the data of hosts on their side of a loss. For pods, the run does that.
+    private boolean comparesVolumes(Step next) {
+        return plan.risk() == Risk.DISASTER
+                && plan.actions(PodAction.class).findAny().isPresent()
+                && Stream.of(next.before(), next.after())
+                        .anyMatch(check -> check instanceof DataCheck.Covered
+                                || check.details().contains(Detail.ALL_STORED_DATA));
     }
 
     /// Adds the data of all members that do not serve.

@@ -154,7 +154,7 @@ record HostRepair(
                         Remedy.diagnose().withCaution("Start nothing."));
             }
             var members = countRunningAsHealthy(lost.votingSeats(), seen, place, id.get());
-            return new HostRepair(ask, seen, refusals, place, lost.peerUrl(place), id.get(), members)
+            return new HostRepair(ask, seen, refusals, place, lost.peerUrl(place.launcher()), id.get(), members)
                     .planIfAllowed(plan);
         });
     }

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -15,8 +16,10 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Remarks;
@@ -24,7 +27,9 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.ObservedVersions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +96,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     List<String> remarks() {
         var survivors = survivors();
         var outdated = hostsWithWal().stream()
-                .filter(one -> !survivors.contains(one) && !one.isEmpty())
+                .filter(one -> !survivors.contains(one) && !one.isEmpty() && !one.isUnread())
                 .map(one -> one.address() + " has data from before a restore: " + one.describeDataExtent()
                         + ". That data is neither used nor deleted.");
         return Stream.concat(outdated, describeRetiredHosts().stream()).toList();
@@ -121,6 +126,9 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     String describeSurvivors() {
         var all = survivors();
+        if (all.stream().allMatch(SurvivingMember::isUnread)) {
+            return "There may be data on " + Amounts.list(SurvivingMember.hostsOf(all)) + ".";
+        }
         return all.stream()
                 .map(SurvivingMember::describe)
                 .collect(Collectors.joining(
@@ -151,7 +159,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<SurvivingMember> all) {
         var unique = new Copies(seen, health).unique();
-        return withClusterId(id, all).anyMatch(one -> unique.contains(one.address()));
+        return withClusterId(id, all).anyMatch(one -> one.isUnread() || unique.contains(one.address()));
     }
 
     private static Stream<SurvivingMember> withClusterId(ClusterId id, List<SurvivingMember> all) {
@@ -160,11 +168,27 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
     List<SurvivingMember> hostsWithWal() {
+        var expected = expectedClusterId();
         var all = seen.hosts().stream()
-                .flatMap(host -> SurvivingMember.findOn(host, seen).stream())
+                .flatMap(host -> Launcher.of(host, seen).stream())
+                .flatMap(place -> SurvivingMember.findOn(place, seen, expected).stream())
                 .filter(one -> !seen.isRetired(one.address()))
                 .toList();
         return Copy.furthestFirst(all, SurvivingMember::copy);
+    }
+
+    /// The id under which the data that is sought was written; zero if the bot has never seen the cluster.
+    private ClusterId expectedClusterId() {
+        return seen.lineage()
+                .continuity()
+                .openBreak()
+                .map(open -> open.lost().cluster())
+                .or(this::clusterId)
+                .orElse(new ClusterId(0));
+    }
+
+    boolean isStatefulSet() {
+        return seen.hosts().stream().anyMatch(host -> host.pod().isPresent());
     }
 
     /// Members' hosts on which nothing owns etcd.
@@ -177,14 +201,30 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     /// Members' hosts that can be worked on, whether they hold a log or not.
-    List<EtcdHost> usableHosts() {
+    List<Launcher> usableHosts() {
         return memberHosts().stream()
                 .flatMap(address -> seen.host(address).stream())
-                .flatMap(host -> EtcdHost.of(host).stream())
+                .flatMap(host -> Launcher.of(host, seen).stream())
                 .toList();
     }
 
-    List<EtcdHost> hostsBesides(SurvivingMember chosen) {
+    /// Those of `places` that are no pods.
+    static List<EtcdHost> machinesAmong(List<Launcher> places) {
+        return places.stream().flatMap(place -> place.asHost().stream()).toList();
+    }
+
+    /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
+    List<Launcher> sortEmptyFirst(List<Launcher> places) {
+        var withData = survivors().stream()
+                .filter(one -> !one.isEmpty() && !one.supervisor().stopped())
+                .map(SurvivingMember::address)
+                .toList();
+        return places.stream()
+                .sorted(Comparator.comparing(place -> withData.contains(place.address())))
+                .toList();
+    }
+
+    List<Launcher> hostsBesides(SurvivingMember chosen) {
         return usableHosts().stream()
                 .filter(place -> !place.address().equals(chosen.address()))
                 .toList();
@@ -193,9 +233,20 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     /// Returns the unreachable hosts. Any of them may run a member, because an added member need not be an endpoint.
     List<HostView.Unreached> unreachedHosts() {
         return seen.hosts().stream()
-                .filter(HostView.Unreached.class::isInstance)
-                .map(HostView.Unreached.class::cast)
+                .flatMap(host ->
+                        host instanceof HostView.Unreached gone ? Stream.of(gone) : asUnreachedPod(host).stream())
                 .toList();
+    }
+
+    /// Kubernetes tells about a pod on a lost node, but its volume is as far out of reach as a host that is off.
+    private Optional<HostView.Unreached> asUnreachedPod(HostView host) {
+        return ObservedPod.at(host.address(), seen)
+                .filter(pod -> !pod.canRunHelper())
+                .map(pod -> pod.isNodeLost()
+                        ? "its node does not report to Kubernetes"
+                        : "the pod " + new StatefulSetPod(pod.facts()).describeState())
+                .map(why -> new HostView.Unreached(
+                        host.address(), host.evidence(), HostView.Obstacle.UNREACHABLE, why, ""));
     }
 
     List<Address> unreachedAddresses() {
@@ -247,7 +298,8 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     boolean isMajority(List<SurvivingMember> some) {
         var seats = votingSeats().seats();
         var votes = seats.stream()
-                .filter(seat -> some.stream().anyMatch(one -> one.log().member().equals(seat.id())))
+                .filter(seat -> some.stream()
+                        .anyMatch(one -> !one.isUnread() && one.log().member().equals(seat.id())))
                 .count();
         return 2 * votes > seats.size();
     }
@@ -261,10 +313,9 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the peer URL that the settings advertise, even if it uses a name: certificates may allow nothing else.
     /// Falls back to etcd's default peer port on the host.
-    public Url peerUrl(EtcdHost place) {
+    public Url peerUrl(Launcher place) {
         var scheme = seen.endpoints().getFirst().endpoint().scheme();
-        return place.unit()
-                .setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
+        return place.setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
                 .flatMap(urls -> Url.parse(urls.split(",", 2)[0]))
                 .filter(url -> !UNROUTABLE_HOSTS.contains(url.host()))
                 .orElseGet(() -> new Url(scheme, place.address().value(), PEER_PORT));

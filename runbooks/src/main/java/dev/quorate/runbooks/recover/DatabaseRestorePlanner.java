@@ -21,8 +21,8 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
 /// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
-/// for `add member`.
+/// for `add member`. Pods join at once.
 record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
     /// `stopSteps`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopSteps) {
@@ -40,17 +40,17 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var refusal = refuseIfUnreadable().or(this::refuseIfVoterHasMore);
         return refusal.isPresent()
                 ? refusal.get()
-                : newCluster.plan(refusals, genesis -> plan(stopSteps, newCluster, genesis));
+                : newCluster.plan(refusals, (genesis, joins) -> plan(stopSteps, newCluster, genesis, joins));
     }
 
     private Optional<Refusal> refuseIfUnreadable() {
-        var unit = chosen.unit();
+
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.refuse(
                         RefusalCode.DATA_UNUSABLE,
                         describeRole() + ", so only its database file can be used. I cannot read that file.",
-                        unit.running()
+                        chosen.supervisor().running()
                                 ? new StopAdvice(chosenHost(), cluster.seen())
                                         .remedy("Stop etcd on " + chosenHost() + ".")
                                         .thenAskAgain()
@@ -90,25 +90,29 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 true);
     }
 
-    private Plan plan(List<Step> stopSteps, NewClusterSteps newCluster, Genesis genesis) {
+    private Plan plan(List<Step> stopSteps, NewClusterSteps newCluster, Genesis genesis, List<Step> joins) {
         var all =
                 Stream.concat(Stream.of(chosen.place()), otherHosts().stream()).toList();
-        var steps = new ArrayList<Step>();
+        var steps = new ArrayList<>(new VolumeSteps(ask, cluster).prepare(Optional.empty(), source().bytes()));
         stopSteps.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
-        all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+        var emptied = cluster.isStatefulSet() ? newCluster.places() : all.reversed();
+        emptied.forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+        steps.addAll(newCluster.runToolSteps());
         steps.addAll(newCluster.restoreAndStartSteps(genesis));
-        otherHosts().forEach(place -> steps.add(place.launcher().unmaskLocked(Risk.CHANGING)));
+        ClusterWithoutQuorum.machinesAmong(otherHosts())
+                .forEach(place -> steps.add(place.launcher().unmaskLocked(Risk.CHANGING)));
         steps.addAll(newCluster.verifySteps(genesis));
+        steps.addAll(joins);
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),
                 ask,
                 genesis.clusterId(),
-                newCluster.version().toString(),
+                newCluster.describeVersion(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
-                all.stream().map(EtcdHost::focus).toList(),
+                all.stream().map(Launcher::focus).toList(),
                 remarks(newCluster, genesis),
                 steps);
     }
@@ -116,11 +120,11 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
     /// directory, on which a boot could bootstrap an empty cluster.
     private List<Step> withDisableStep(Step step) {
-        if (cluster.usableHosts().stream()
-                .anyMatch(place -> step.equals(HostSteps.disableUnit(place, Risk.DISASTER)))) {
+        var machines = ClusterWithoutQuorum.machinesAmong(cluster.usableHosts());
+        if (machines.stream().anyMatch(place -> step.equals(HostSteps.disableUnit(place, Risk.DISASTER)))) {
             return List.of();
         }
-        return cluster.usableHosts().stream()
+        return machines.stream()
                 .filter(place -> step.effects().stops()
                         && step.effects().host().equals(Optional.of(place.address()))
                         && place.unit().startsAtBoot())
@@ -151,14 +155,15 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .forEach(address ->
                         remarks.add(address + " has no etcd unit, so I could not compare its data with the others."));
         remarks.addAll(newCluster.bootWarnings());
-        var others = otherHosts().stream().map(EtcdHost::address).toList();
+        var others = otherHosts().stream().map(Launcher::address).toList();
+        var growth = " " + chosenHost() + " is the only member."
+                + (others.isEmpty()
+                        ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
+                        : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + ".");
         remarks.add(
                 Remark.Kind.AFTERWARDS,
-                "Restart every client that has a watch cache, such as kube-apiserver. " + chosenHost()
-                        + " is the only member."
-                        + (others.isEmpty()
-                                ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
-                                : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + "."));
+                "Restart every client that has a watch cache, such as kube-apiserver."
+                        + (cluster.isStatefulSet() ? "" : growth));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
         return remarks.build();
@@ -169,7 +174,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var kept = loss + "Its database is kept, and has at least revision " + revision() + ".";
         var log = UnappliedLogEntries.of(chosen);
         if (log.isEmpty()) {
-            var why = chosen.unit().running() ? "etcd is running there." : "I cannot read the WAL.";
+            var why = chosen.supervisor().running() ? "etcd is running there." : "I cannot read the WAL.";
             var warning = "Writes that are only in the write-ahead log (WAL) of " + chosenHost()
                     + " will be lost too. I cannot count them, because " + why;
             return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
@@ -187,7 +192,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return chosen.dataExtent().map(DataExtent::revision).orElse(0L);
     }
 
-    private List<EtcdHost> otherHosts() {
+    private List<Launcher> otherHosts() {
         return cluster.hostsBesides(chosen);
     }
 

@@ -15,7 +15,6 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Forecast;
-import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
@@ -27,19 +26,17 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.VersionHazards;
-import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.JoinSteps;
-import dev.quorate.runbooks.steps.QuotaOverride;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.LoneStart;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import dev.quorate.runbooks.steps.UnitOverrides;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
@@ -53,54 +50,33 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         }
         var refusal = checkDiskSpace();
         var withSnapshot = ForceNewClusterSteps.needsSnapshot(cluster, chosen);
+        var replay = isEtcd2() || withSnapshot
+                ? RaftLogReplay.NONE
+                : RaftLogReplay.estimateFromSource(chosenHost(), cluster.seen());
+        var rejoin = new RejoinPlanner(ask, cluster, chosen.place(), chosen.log(), version(), replay);
+        Function<LoneStart, Planned> withJoins =
+                start -> rejoin.plan(refusals, otherHosts(), joinings -> plan(start, rejoin, joinings));
         var planned = refusal.isPresent()
                 ? refusal.get()
-                : UnitOverrides.forSingleStart(refusals, chosen.place(), withSnapshot, FileTimestamp.of(cluster.seen()))
-                        .planOrRefuse(forced -> planJoins(forced, otherHosts(), List.of()));
-        return HostGuards.requireVersion(version(), otherHosts(), refusals, cluster.seen(), planned);
+                : chosen.place()
+                        .planLoneStart(
+                                cluster.seen(), refusals, cluster.peerUrl(chosen.place()), withSnapshot, withJoins);
+        return HostGuards.requireVersion(
+                version(), ClusterWithoutQuorum.machinesAmong(otherHosts()), refusals, cluster.seen(), planned);
     }
 
-    /// Computes the overrides for each joining host in turn; any of them may end in a refusal.
-    private Planned planJoins(UnitOverrides forced, List<EtcdHost> left, List<JoinSteps> joining) {
-        if (left.isEmpty()) {
-            return plan(forced, joining).remarking(JoinSteps.remarks(joining));
-        }
-        var next = left.getFirst();
-        return buildJoinOverrides(next, joining).planOrRefuse(overrides -> {
-            var more = new ArrayList<>(joining);
-            var id = chosen.log().cluster();
-            var url = cluster.peerUrl(next);
-            var start = next.launcher().joinWith(overrides, url);
-            more.add(new JoinSteps(next.launcher(), url, id, version(), start, cluster.fileSuffix()));
-            return planJoins(forced, left.subList(1, left.size()), more);
-        });
-    }
-
-    /// The survivor is named by its id, and those that have `joined` by their addresses, because their new ids are not
-    /// known yet. Joining compares only peer URLs.
-    private UnitOverrides.Result buildJoinOverrides(EtcdHost place, List<JoinSteps> joined) {
-        var seats = new ArrayList<BootstrapSettings.Peer>();
-        seats.add(new BootstrapSettings.Peer(chosen.log().member().hex(), List.of(cluster.peerUrl(chosen.place()))));
-        joined.forEach(one ->
-                seats.add(new BootstrapSettings.Peer(one.place().address().value(), List.of(one.peerUrl()))));
-        var bootstrap = new BootstrapSettings(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
-        var sendsLog = !isEtcd2() && !ForceNewClusterSteps.needsSnapshot(cluster, chosen);
-        var replay = sendsLog ? RaftLogReplay.estimateFromSource(chosenHost(), cluster.seen()) : RaftLogReplay.NONE;
-        var lifted =
-                QuotaOverride.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
-        return UnitOverrides.forJoining(refusals, place, bootstrap, lifted, FileTimestamp.of(cluster.seen()));
-    }
-
-    private List<EtcdHost> otherHosts() {
+    private List<Launcher> otherHosts() {
         return cluster.hostsBesides(chosen);
     }
 
     private Optional<Refusal> checkDiskSpace() {
-        return otherHosts().stream()
+        return ClusterWithoutQuorum.machinesAmong(otherHosts()).stream()
                 .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkSpace(databaseBytes()).stream())
                 .findFirst()
-                .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place())
-                        .checkSpaceForCopy(cluster.generation()));
+                .or(() -> chosen.place()
+                        .asHost()
+                        .flatMap(host -> new HostGuards(refusals, cluster.seen(), host)
+                                .checkSpaceForCopy(cluster.generation())));
     }
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
@@ -108,60 +84,45 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return DiskSpace.databaseIn(chosen.place().facts().memberBytes());
     }
 
-    private Plan plan(UnitOverrides forced, List<JoinSteps> joining) {
+    private Plan plan(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
-        var steps = new ArrayList<>(stopSteps());
-        var lone = new ForceNewClusterSteps(ask, cluster, chosen, forced);
+        var steps = new ArrayList<>(volumes().prepare(Optional.of(chosenHost()), 0));
+        steps.addAll(stopSteps());
+        var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
         steps.add(lone.copyDataStep());
         if (isEtcd2()) {
-            var fenced = new HostCheck.Fenced(chosenHost(), chosen.unit().name());
-            steps.add(HostSteps.backUpV2Data(chosen.place(), cluster.fileSuffix(), fenced, Risk.DISASTER));
+            var host = chosen.place().asHost().orElseThrow();
+            steps.add(HostSteps.backUpV2Data(
+                    host, cluster.fileSuffix(), chosen.place().stoppedCheck(), Risk.DISASTER));
+        }
+        // Nothing disables a pod. Two that are evicted with their old data would be a second majority.
+        var emptiesFirst = cluster.isStatefulSet();
+        if (emptiesFirst) {
+            otherHosts().forEach(pod -> steps.add(HostSteps.moveDataAside(pod, cluster.fileSuffix(), Risk.DISASTER)));
+            steps.addAll(volumes().holdLostPods());
         }
         if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
             steps.add(lone.commitWalStep());
         }
         steps.addAll(lone.startSteps());
-        var voters = 1;
-        for (var joiningHost : joining) {
-            var disabled = hostsToDisable().stream()
-                    .filter(place -> place.address().equals(joiningHost.place().address()))
-                    .findFirst();
-            disabled.filter(place -> place.launcher().startsOnlyIfEnabled())
-                    .map(HostSteps::enableUnit)
-                    .ifPresent(steps::add);
-            steps.addAll(
-                    voters == 1 && !version().hasLearners()
-                            ? joiningHost.joinAsSecondVoter(chosen.log().member())
-                            : joiningHost.rejoin());
-            steps.add(VerifySteps.allRecovered(ask, ++voters));
-            steps.addAll(joiningHost.cleanUpSteps());
-            disabled.filter(place -> !place.launcher().startsOnlyIfEnabled())
-                    .map(HostSteps::enableUnit)
-                    .ifPresent(steps::add);
-            var compared = VerifySteps.compareData(ask, voters);
-            steps.add(
-                    voters > joining.size()
-                            ? compared
-                            : compared.sealing(joiningHost.place().address()
-                                    + " has rejoined by then, and removing it would leave fewer copies of the data"));
-        }
+        steps.addAll(rejoin.steps(joinings, emptiesFirst ? JoinSteps::joinEmpty : JoinSteps::rejoin, hostsToDisable()));
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),
                 ask,
                 chosen.log().cluster(),
-                version().toString(),
+                chosen.place().showsVersion() ? version().toString() : "unknown",
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeatsWith(chosen),
-                all.stream().map(EtcdHost::focus).toList(),
+                all.stream().map(Launcher::focus).toList(),
                 remarks(steps),
                 steps);
     }
 
     private List<Step> stopSteps() {
         return findSplitRecovery()
-                .map(side -> side.stopSteps(ask, chosen, hostsToDisable()))
+                .map(this::stopSidesSteps)
                 .or(() -> StaleMajority.find(ask, cluster).map(this::stopMajoritySteps))
                 .orElseGet(this::stopAllSteps);
     }
@@ -170,18 +131,38 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return SplitBrainRecovery.of(cluster, chosenHost());
     }
 
+    private List<Step> stopSidesSteps(SplitBrainRecovery side) {
+        var steps = new ArrayList<>(side.stopSteps(ask, chosen, hostsToDisable()));
+        steps.addAll(compareSteps(List.of()));
+        return steps;
+    }
+
+    /// Compares the chosen member with these hosts, and with every volume that is still unread.
+    private List<Step> compareSteps(List<Address> known) {
+        var rivals = Stream.concat(known.stream(), volumes().unknownPods().stream())
+                .filter(address -> !address.equals(chosenHost()))
+                .distinct()
+                .toList();
+        return rivals.isEmpty()
+                ? List.of()
+                : List.of(
+                        VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), rivals), 120));
+    }
+
+    private VolumeSteps volumes() {
+        return new VolumeSteps(ask, cluster);
+    }
+
     private List<Step> stopAllSteps() {
         var steps = new ArrayList<>(stopOthersSteps());
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
+        steps.addAll(volumes().verifySource(chosen));
         // The check compares revisions. What the other side of a break loses is on the card.
         var rivals = cluster.survivors().stream()
                 .filter(one -> !one.isAcrossBreakFrom(chosen))
                 .map(SurvivingMember::address)
-                .filter(address -> !address.equals(chosenHost()))
                 .toList();
-        if (!rivals.isEmpty()) {
-            steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), rivals), 120));
-        }
+        steps.addAll(compareSteps(rivals));
         return steps;
     }
 
@@ -190,39 +171,29 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private List<Step> stopMajoritySteps(StaleMajority majority) {
         var allies = SurvivingMember.hostsOf(majority.othersWithUniqueData(cluster));
         var rest = otherHosts().stream()
-                .map(EtcdHost::address)
-                .filter(host -> !allies.contains(host))
+                .map(Launcher::address)
+                .filter(host ->
+                        !allies.contains(host) && !volumes().unknownPods().contains(host))
                 .toList();
         var reason = new RecoveryCheck.DownWithMore(chosen.log().member(), chosenHost(), rest);
         var steps = new ArrayList<Step>();
-        steps.add(HostSteps.holdStopped(chosen.place(), Risk.DISASTER, reason));
+        var isUncompared = VolumeSteps.isUncompared(chosen.place(), cluster.seen());
+        steps.add(chosen.place().stopWithUniqueData(isUncompared ? new Check.Anything() : reason));
         steps.add(VerifySteps.waitUntil(
                 ask, "Verify that the cluster still lacks the data of " + chosenHost(), reason, 120));
+        steps.addAll(volumes().verifySource(chosen));
         steps.addAll(stopOthersSteps());
         steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, reason, 120));
-        if (!allies.isEmpty()) {
-            steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), allies), 120));
-        }
+        steps.addAll(compareSteps(allies));
         return steps;
     }
 
     private List<Step> stopOthersSteps() {
         var steps = new ArrayList<Step>();
-        sortEmptyFirst(hostsToDisable()).forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
-        sortEmptyFirst(otherHosts())
-                .forEach(place -> steps.add(HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())));
+        ClusterWithoutQuorum.machinesAmong(cluster.sortEmptyFirst(hostsToDisable()))
+                .forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
+        cluster.sortEmptyFirst(otherHosts()).forEach(place -> steps.add(place.stopForRebuild(new Check.Anything())));
         return steps;
-    }
-
-    /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
-    private List<EtcdHost> sortEmptyFirst(List<EtcdHost> places) {
-        var withData = cluster.survivors().stream()
-                .filter(one -> !one.isEmpty() && !one.unit().stopped())
-                .map(SurvivingMember::address)
-                .toList();
-        return places.stream()
-                .sorted(Comparator.comparing(place -> withData.contains(place.address())))
-                .toList();
     }
 
     /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or
@@ -230,15 +201,15 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// A crash loop counts, because it answers between its exits.
     private boolean blocksStaleQuorum() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
-                && !chosen.unit().stopped()
-                && otherHosts().stream().anyMatch(place -> !place.unit().stopped());
+                && !chosen.supervisor().stopped()
+                && otherHosts().stream().anyMatch(place -> !place.supervisor().stopped());
     }
 
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged
     /// writes.
     private boolean mustCommitWal() {
         return !isEtcd2()
-                && !(chosen.unit().stopped()
+                && !(chosen.supervisor().stopped()
                         && chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
@@ -246,17 +217,18 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Step stopChosenStep() {
         var anything = new Check.Anything();
         return cluster.wouldOutvoteNewestData(cluster.survivors())
-                ? HostSteps.holdStopped(chosen.place(), Risk.DISASTER, anything)
-                : HostSteps.stopAndMask(chosen.place(), Risk.DISASTER, anything);
+                ? chosen.place().stopWithUniqueData(anything)
+                : chosen.place().stopForRebuild(anything);
     }
 
     /// Returns the hosts that could form a second majority if they rebooted during the run, because a reboot lifts the
     /// mask. With their old logs they are the old cluster; with empty disks they bootstrap one under the old ids.
     /// In a split, one host may be a whole cluster.
-    private List<EtcdHost> hostsToDisable() {
-        var found = otherHosts().stream()
+    private List<Launcher> hostsToDisable() {
+        var found = ClusterWithoutQuorum.machinesAmong(otherHosts()).stream()
                 .filter(place -> place.unit().startsAtBoot())
                 .filter(place -> place.wal().isPresent() || canBootstrap(place.unit()))
+                .<Launcher>map(EtcdHost::launcher)
                 .toList();
         return cluster.hasSplitBrain() || 2 * found.size() > cluster.voterCount() ? found : List.of();
     }
@@ -285,7 +257,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             remarks.add("The member list has old peer URLs, so the members cannot find each other."
                     + " This plan replaces them with the peer URLs from the members' own settings.");
         }
-        remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
+        if (chosen.isUnread()) {
+            remarks.add(volumes().describeSource(chosen));
+        } else {
+            remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
+        }
         if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.hasSplitBrain()) {
             warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
@@ -314,7 +290,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                     + version() + " has no learners. I prepare its host first to keep that pause short.");
         }
         remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
-        remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
+        if (chosen.place().showsVersion()) {
+            remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
+        }
+        remarks.addAll(volumes().remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
         return remarks.build();
@@ -326,6 +305,12 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
                 .filter(one -> one.hasLaterHistory(chosen)
                         || one.isAcrossBreakFrom(chosen)
+                        || ((one.isUnread() || chosen.isUnread())
+                                && cluster.seen()
+                                        .lineage()
+                                        .continuity()
+                                        .openBreak()
+                                        .isPresent())
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
                                         && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))
@@ -362,6 +347,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var whole =
                 cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
         return whole > 1
+                        && !cluster.isStatefulSet()
                         && !cluster.hasSplitBrain()
                         && cluster.voters().isEmpty()
                         && !cluster.wouldOutvoteNewestData(cluster.survivors())

@@ -17,25 +17,28 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.UnitOverrides;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.LoneStart;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The steps that make the chosen survivor a cluster of one. Until it may have served, a rollback restores its copy.
 /// From then on clients may have written, and the rollback only takes force-new-cluster away.
-///
-/// - `forced`: the override with force-new-cluster
-record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMember chosen, UnitOverrides forced) {
+record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMember chosen, LoneStart lone) {
     /// Whether only a new snapshot makes sure that joiners get all data. It costs a restart of the lone member, and
     /// most joiners then wait 7 s for the answer to their first request, which the snapshot has swallowed. etcd 2
-    /// starts from a backup. A container is restarted anyway, because it keeps its flags.
+    /// starts from a backup. A container or a pod is restarted anyway, because it keeps its flags.
     static boolean needsSnapshot(ClusterWithoutQuorum cluster, SurvivingMember chosen) {
         var isReproducible = chosen.database().filter(DatabaseEnd::reproducible).isPresent();
         return cluster.generation() == Generation.V3
                 && (!isReproducible
                         || chosen.isLearner(cluster.seen())
-                        || chosen.unit().container().isPresent());
+                        || chosen.place()
+                                .host()
+                                .unit()
+                                .filter(unit -> unit.container().isEmpty())
+                                .isEmpty());
     }
 
     /// If so, the step that commits the log verifies again that no snapshot is needed.
@@ -64,14 +67,13 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     List<Step> startSteps() {
-        var url = cluster.peerUrl(place());
-        var steps = new ArrayList<>(HostSteps.installOverride(place(), forced, copyExistsCheck(), Risk.DISASTER));
+        var steps = new ArrayList<>(lone.prepare(copyExistsCheck()));
         steps.add(new Step(
-                "Start " + unit() + " on " + address() + " as a one-member cluster",
+                "Start " + lone.subject() + " as a one-member cluster",
                 Risk.DISASTER,
                 address().value(),
                 new ClusterCheck.NoneAnswers(),
-                new Action.StartAlone(address(), unit(), url),
+                lone.start(),
                 new RecoveryCheck.MayServe(member(), address()),
                 undoRestoringCopy("stop etcd on " + address()
                         + " and restore its backup, unless etcd may already have served clients"),
@@ -83,7 +85,8 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 new Check.Anything(),
                 new Action.Look(),
                 soleMemberCheck(),
-                undoKeepingData(),
+                lone.restartAsUsual("restart etcd on " + address()
+                        + " as the only member, with all its data and without force-new-cluster"),
                 120));
         if (!isEtcd2()) {
             // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
@@ -91,8 +94,17 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
             steps.add(VerifySteps.waitUntil(
                     ask, "Wait until " + address() + " accepts writes", new DataCheck.WritesAlone(member()), 600));
         }
-        steps.addAll(removeOverrideSteps());
-        steps.add(new Step(
+        steps.addAll(lone.dropOverride(
+                soleMemberCheck(),
+                "clients may have written to " + address() + " by then, and its backup lacks those writes"));
+        place().asHost().map(this::nextStartSteps).ifPresent(steps::addAll);
+        return steps;
+    }
+
+    /// A pod needs neither: it keeps its name, and has just started as usual.
+    private List<Step> nextStartSteps(EtcdHost host) {
+        var url = cluster.peerUrl(place());
+        var update = new Step(
                 "Set the peer URL of " + address() + " to " + url,
                 Risk.CHANGING,
                 member().hex(),
@@ -100,43 +112,17 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 new Action.UpdatePeerUrl(member(), url),
                 new ClusterCheck.PeerUrlIs(member(), url),
                 new Undo.NotNeeded(),
-                30));
-        steps.add(HostSteps.verifyNextStart(place(), url, chosen.log().cluster()));
-        return steps;
-    }
-
-    private List<Step> removeOverrideSteps() {
-        var launcher = place().launcher();
-        var steps = new ArrayList<>(launcher.dropOverride(forced, cluster.peerUrl(place()), soleMemberCheck()));
-        steps.add(steps.removeLast()
-                .sealing("clients may have written to " + address() + " by then, and its backup lacks those writes"));
-        if (needsSnapshot(cluster, chosen) && !launcher.restartsToDropOverride()) {
-            steps.addAll(HostSteps.restartWithCurrentSettings(place(), soleMemberCheck()));
-        }
-        return steps;
+                30);
+        return List.of(update, HostSteps.verifyNextStart(host, url, chosen.log().cluster()));
     }
 
     /// The lone member may panic. It must then not go on with force-new-cluster set.
     private Undo undoRestoringCopy(String words) {
+        var actions = new ArrayList<>(lone.stop());
+        actions.add(new Action.SetAside(address(), place().dataDirectory(), cluster.fileSuffix() + KeptCopies.LONE));
+        actions.add(new Action.PutBack(address(), place().dataDirectory(), copySuffix()));
         return new Undo.By(
-                words,
-                List.of(
-                        new Action.Fence(address(), unit()),
-                        new Action.SetAside(address(), place().dataDirectory(), cluster.fileSuffix() + KeptCopies.LONE),
-                        new Action.PutBack(address(), place().dataDirectory(), copySuffix())),
-                new HostCheck.NothingAside(address(), place().dataDirectory(), copySuffix()));
-    }
-
-    private Undo undoKeepingData() {
-        var actions = new ArrayList<Action>();
-        actions.add(new Action.Fence(address(), unit()));
-        actions.add(new Action.RemoveDropIn(address(), unit(), forced.path()));
-        forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(address(), file.path())));
-        actions.add(new Action.UnmaskAndStart(address(), unit()));
-        return new Undo.By(
-                "restart etcd on " + address() + " as the only member, with all its data and without force-new-cluster",
-                actions,
-                new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(address(), place().unit())));
+                words, actions, new HostCheck.NothingAside(address(), place().dataDirectory(), copySuffix()));
     }
 
     private Check soleMemberCheck() {
@@ -160,12 +146,8 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         return chosen.log().member();
     }
 
-    private EtcdHost place() {
+    private Launcher place() {
         return chosen.place();
-    }
-
-    private String unit() {
-        return place().unit().name();
     }
 
     private Address address() {

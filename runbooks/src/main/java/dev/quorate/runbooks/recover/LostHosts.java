@@ -30,6 +30,12 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
     }
 
     Optional<Refusal> findRefusal() {
+        if (cluster.usableHosts().isEmpty() && cluster.isStatefulSet()) {
+            return Optional.of(refusals.refuse(
+                    RefusalCode.HOST_UNREACHABLE,
+                    "No pod can run, so there is none to restore the snapshot in.",
+                    Remedy.diagnose()));
+        }
         if (cluster.usableHosts().isEmpty()) {
             return Optional.of(refusals.refuse(
                     RefusalCode.HOST_UNREACHABLE,

@@ -36,11 +36,11 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         var last = findLaggingMembers(survivors);
         var first = survivors.stream().filter(one -> !last.contains(one)).toList();
         last.stream()
-                .map(SurvivingMember::place)
+                .map(MajorityRestartPlanner::hostOf)
                 .filter(place -> !place.unit().stopped())
                 .forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
         steps.addAll(compareWalSteps(first));
-        first.forEach(one -> steps.add(startStep(one.place(), new Check.Anything())));
+        first.forEach(one -> steps.add(startStep(hostOf(one), new Check.Anything())));
         if (!last.isEmpty()) {
             steps.add(VerifySteps.votersHealthy(ask, countVoters(first), 120));
         }
@@ -62,7 +62,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
-                Stream.concat(survivors.stream().map(SurvivingMember::place), empty.stream())
+                Stream.concat(survivors.stream().map(MajorityRestartPlanner::hostOf), empty.stream())
                         .map(EtcdHost::focus)
                         .toList(),
                 remarks(survivors),
@@ -87,7 +87,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 first.stream().filter(one -> one.lacksCommittedOf(furthest)).toList();
         var running = Stream.concat(Stream.of(furthest), lacking.stream())
                 .filter(one -> one.walEnd().isEmpty())
-                .map(SurvivingMember::place)
+                .map(MajorityRestartPlanner::hostOf)
                 .toList();
         if (lacking.isEmpty() || running.isEmpty()) {
             return List.of();
@@ -101,7 +101,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     }
 
     private List<Step> startLaggingSteps(SurvivingMember one) {
-        var place = one.place();
+        var place = hostOf(one);
         var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
         return place.unit().stopped()
                 ? List.of(startStep(place, covered))
@@ -121,7 +121,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 .toList();
         return cluster.isMajority(whole)
                 ? List.of()
-                : cluster.usableHosts().stream()
+                : ClusterWithoutQuorum.machinesAmong(cluster.usableHosts()).stream()
                         .filter(place -> !place.unit().stopped())
                         .filter(place -> SurvivingMember.findAt(place.address(), survivors)
                                 .isEmpty())
@@ -137,7 +137,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         }
         findLaggingMembers(survivors)
                 .forEach(one -> remarks.add(one.address() + " has older data than the others, so "
-                        + (one.unit().stopped() ? "it starts last." : "I stop its etcd, and start it last.")
+                        + (one.supervisor().stopped() ? "it starts last." : "I stop its etcd, and start it last.")
                         + " Before that start, I check that the others have all of its writes."));
         remarks.addAll(cluster.warnOfNewerCopies(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
@@ -203,6 +203,11 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     /// The step itself is harmless, but the guards need the risk DISASTER for work on a cluster without quorum.
     private Step startStep(EtcdHost place, Check before) {
         var runs = new HostCheck.Runs(place.address(), place.unit().name());
-        return HostSteps.startEtcd(place, cluster.peerUrl(place), Risk.DISASTER, before, runs, 60);
+        return HostSteps.startEtcd(place, cluster.peerUrl(place.launcher()), Risk.DISASTER, before, runs, 60);
+    }
+
+    /// Pods get no joint start, because Kubernetes makes that by itself.
+    private static EtcdHost hostOf(SurvivingMember one) {
+        return one.place().asHost().orElseThrow();
     }
 }

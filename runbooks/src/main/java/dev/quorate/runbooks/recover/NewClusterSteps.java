@@ -1,10 +1,12 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
@@ -13,6 +15,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
@@ -26,13 +29,17 @@ import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.SystemdLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /// The steps that found a new cluster from a file in each founder's data directory. A fresh token gives it a different
@@ -43,7 +50,7 @@ import java.util.stream.Collectors;
 record NewClusterSteps(
         Ask ask,
         ClusterWithoutQuorum cluster,
-        List<EtcdHost> places,
+        List<Launcher> places,
         RestoreSource source,
         Optional<ClusterId> replaced) {
     /// What is restored.
@@ -59,16 +66,37 @@ record NewClusterSteps(
         }
     }
 
-    /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore.
-    Planned plan(RefusalFactory refusals, Function<Genesis, Planned> plan) {
+    /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore. `plan` also gets the
+    /// steps by which the other pods join.
+    Planned plan(RefusalFactory refusals, BiFunction<Genesis, List<Step>, Plan> plan) {
         var planned = findRefusal(refusals)
                 .<Planned>map(refusal -> refusal)
-                .or(() -> Genesis.of(clusterToken(), founders()).map(plan))
+                .or(() -> Genesis.of(clusterToken(), founders()).map(genesis -> planJoins(refusals, genesis, plan)))
                 .orElseGet(() -> refusals.refuse(
                         RefusalCode.HOST_NOT_READY,
                         "Two hosts have the same peer URL or would get the same name.",
                         Remedy.beforeAskingAgain("Correct their settings.")));
-        return HostGuards.requireVersion(version(), places, refusals, cluster.seen(), planned);
+        return HostGuards.requireVersion(version(), machines(), refusals, cluster.seen(), planned);
+    }
+
+    /// Adding a member takes a login.
+    private Planned planJoins(RefusalFactory refusals, Genesis genesis, BiFunction<Genesis, List<Step>, Plan> plan) {
+        var first = places.getFirst();
+        var rejoin = new RejoinPlanner(ask, cluster, first, walIdentity(first, genesis), version(), RaftLogReplay.NONE);
+        return rejoin.plan(
+                refusals,
+                source.admitsBot() ? otherPods() : List.of(),
+                joinings -> plan.apply(genesis, rejoin.steps(joinings, JoinSteps::rejoin, List.of())));
+    }
+
+    private List<Launcher> otherPods() {
+        return cluster.usableHosts().stream()
+                .filter(place -> place instanceof PodLauncher && !places.contains(place))
+                .toList();
+    }
+
+    private List<EtcdHost> machines() {
+        return ClusterWithoutQuorum.machinesAmong(places);
     }
 
     private Optional<Refusal> findRefusal(RefusalFactory refusals) {
@@ -82,7 +110,7 @@ record NewClusterSteps(
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
                     Remedy.beforeAskingAgain("Run etcd there from a systemd unit, or stop that process.")));
         }
-        return places.stream()
+        return machines().stream()
                 .flatMap(place -> refuseWithoutEtcdutl(refusals, place)
                         .or(() -> new HostGuards(refusals, cluster.seen(), place).checkSpace(source.bytes()))
                         .stream())
@@ -100,12 +128,21 @@ record NewClusterSteps(
                 Remedy.beforeAskingAgain("Install it there, in the same version as etcd."));
     }
 
+    /// In a pod, runs the tool beside the present data. On a host that is part of the restore itself.
+    List<Step> runToolSteps() {
+        return places.getFirst() instanceof PodLauncher pod
+                ? List.of(pod.runRestoreTool(restoreAction(pod), hasSourceCheck(pod)))
+                : List.of();
+    }
+
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.
     List<Step> restoreAndStartSteps(Genesis genesis) {
         var steps = new ArrayList<Step>();
         places.forEach(place -> steps.add(restoreStep(place, walIdentity(place, genesis))));
-        places.forEach(
-                place -> steps.add(HostSteps.unmaskUnchanged(place, holdsWalCheck(place, genesis), Risk.DISASTER)));
+        machines()
+                .forEach(host ->
+                        steps.add(HostSteps.unmaskUnchanged(host, holdsWalCheck(host, genesis), Risk.DISASTER)));
+        steps.addAll(new VolumeSteps(ask, cluster).holdLostPods());
         steps.addAll(startSteps(genesis));
         return steps;
     }
@@ -116,8 +153,9 @@ record NewClusterSteps(
                     VerifySteps.waitUntil(ask, "Verify that all members answer", answersCheck(places.size()), 120));
         }
         var steps = new ArrayList<>(verifyDataSteps());
-        places.forEach(
-                place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
+        machines()
+                .forEach(host -> steps.add(
+                        HostSteps.verifyNextStart(host, cluster.peerUrl(host.launcher()), genesis.clusterId())));
         return steps;
     }
 
@@ -125,18 +163,29 @@ record NewClusterSteps(
         var remarks = new Remarks.Builder();
         remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                 + ". You do not need to change `cluster-id` in my configuration.");
-        if (cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
+        if (places.getFirst().showsVersion()
+                && cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
             remarks.add("The cluster will run etcd " + VersionStep.line(version())
                     + ", the version that is installed on its hosts."
                     + " You cannot go back to an older etcd afterwards.");
         }
         remarks.addAll(revisionBump().remarks());
+        if (!source.admitsBot()) {
+            otherPods()
+                    .forEach(pod -> remarks.add(
+                            Remark.Kind.AFTERWARDS,
+                            pod.address()
+                                    + " stays held, because I cannot add a member without a login. Once I can log in,"
+                                    + " ask "
+                                    + BotCommand.replace(pod.address()) + "."));
+        }
+        remarks.addAll(new VolumeSteps(ask, cluster).remarks());
         return remarks.build();
     }
 
     /// Names the hosts that would start etcd on an empty data directory if they booted during the run.
     Remarks bootWarnings() {
-        return new Remarks(cluster.usableHosts().stream()
+        return new Remarks(ClusterWithoutQuorum.machinesAmong(cluster.usableHosts()).stream()
                 .filter(place -> !canBeEnabled(place))
                 .map(place -> Remark.of(
                         Remark.Kind.WARNING,
@@ -161,24 +210,14 @@ record NewClusterSteps(
                 VerifySteps.waitUntil(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
     }
 
-    private Step restoreStep(EtcdHost place, HostView.WalIdentity log) {
+    private Step restoreStep(Launcher place, HostView.WalIdentity log) {
         var at = place.address();
         return new Step(
                 "Restore the " + source.kind() + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                new HostCheck.DataEntry(at, place.dataDirectory(), source.topLevelEntry()),
-                new Action.RestoreData(
-                        at,
-                        place.dataDirectory(),
-                        source.file(),
-                        place.facts().restorer().orElseThrow(),
-                        dataOwner(place),
-                        memberName(place),
-                        initialCluster(),
-                        clusterToken(),
-                        cluster.peerUrl(place),
-                        revisionBump().amount()),
+                hasSourceCheck(place),
+                restoreAction(place),
                 new HostCheck.HoldsLog(at, place.dataDirectory(), log),
                 new Undo.By(
                         "move the restored data on " + at + " aside",
@@ -186,6 +225,25 @@ record NewClusterSteps(
                                 at, place.dataDirectory(), "restored-" + FileTimestamp.of(cluster.seen()))),
                         new HostCheck.NoData(at, place.dataDirectory())),
                 1800);
+    }
+
+    private Check hasSourceCheck(Launcher place) {
+        return new HostCheck.DataEntry(place.address(), place.dataDirectory(), source.topLevelEntry());
+    }
+
+    /// In a pod the tool runs as etcd's user, and `root` leaves the owner as it is.
+    Action.RestoreData restoreAction(Launcher place) {
+        return new Action.RestoreData(
+                place.address(),
+                place.dataDirectory(),
+                source.file(),
+                place.restoreTool().orElseThrow(),
+                place.asHost().map(NewClusterSteps::dataOwner).orElse("root"),
+                memberName(place),
+                initialCluster(),
+                clusterToken(),
+                cluster.peerUrl(place),
+                revisionBump().amount());
     }
 
     /// kubespray runs etcd as root in a directory of the user `etcd`. Given to that user, the data would get
@@ -202,7 +260,7 @@ record NewClusterSteps(
     }
 
     private Check holdsWalCheck(EtcdHost place, Genesis genesis) {
-        return new HostCheck.HoldsLog(place.address(), place.dataDirectory(), walIdentity(place, genesis));
+        return place.launcher().holdsLog(walIdentity(place.launcher(), genesis));
     }
 
     /// Nothing is undone once a majority answers, because it serves clients and their writes exist nowhere else.
@@ -222,14 +280,19 @@ record NewClusterSteps(
         return source.admitsBot()
                 ? new ClusterCheck.HealthyVoters(count)
                 : new RecoveryCheck.ServesOrDenies(
-                        places.stream().limit(count).map(EtcdHost::address).toList());
+                        places.stream().limit(count).map(Launcher::address).toList());
     }
 
     /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.
-    private List<Step> enableAndStart(EtcdHost place, Genesis genesis) {
-        return canBeEnabled(place)
-                ? List.of(enableStep(place, genesis), startStep(place, genesis))
-                : List.of(startStep(place, genesis));
+    private List<Step> enableAndStart(Launcher place, Genesis genesis) {
+        return switch (place) {
+            case PodLauncher pod ->
+                List.of(pod.startRestored(cluster.peerUrl(pod), walIdentity(pod, genesis), answersCheck(1)));
+            case SystemdLauncher host ->
+                canBeEnabled(host.place())
+                        ? List.of(enableStep(host.place(), genesis), startStep(host.place(), genesis))
+                        : List.of(startStep(host.place(), genesis));
+        };
     }
 
     private static boolean canBeEnabled(EtcdHost place) {
@@ -266,13 +329,13 @@ record NewClusterSteps(
                 Risk.DISASTER,
                 at.value(),
                 holdsWalCheck(place, genesis),
-                new Action.Start(at, unit, cluster.peerUrl(place)),
+                new Action.Start(at, unit, cluster.peerUrl(place.launcher())),
                 new HostCheck.Runs(at, unit),
                 undo,
                 60);
     }
 
-    private HostView.WalIdentity walIdentity(EtcdHost place, Genesis genesis) {
+    private HostView.WalIdentity walIdentity(Launcher place, Genesis genesis) {
         MemberId member =
                 Optional.ofNullable(genesis.memberIds().get(memberName(place))).orElseThrow();
         return new HostView.WalIdentity(member, genesis.clusterId());
@@ -291,12 +354,16 @@ record NewClusterSteps(
     }
 
     /// Uses the address, which is unique whatever the settings say. Each member publishes its own name when it starts.
-    private static String memberName(EtcdHost place) {
+    private static String memberName(Launcher place) {
         return place.address().value();
     }
 
-    Version version() {
-        return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
+    String describeVersion() {
+        return places.getFirst().showsVersion() ? version().toString() : "unknown";
+    }
+
+    private Version version() {
+        return places.stream().map(Launcher::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
     }
 
     private RevisionBump revisionBump() {

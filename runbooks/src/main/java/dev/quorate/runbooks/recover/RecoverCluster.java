@@ -1,11 +1,12 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.RebuildSource;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -22,11 +24,11 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
-import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -47,16 +49,8 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     @Override
-    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
-            return Remedy.byHand(
-                    new Copies(seen, health).lost().isEmpty()
-                            ? "The cluster has its quorum, so there is nothing to recover."
-                            : "Restore nothing yet, because a pod that is down may have the lost writes. Copy its"
-                                    + " volume.");
-        }
-        var advice = new PodAdvice(seen);
-        return advice.forPod(ask.target("X"), one -> advice.rebuild(ask).recover(one.pod()));
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return PodFit.CHANGES_PODS;
     }
 
     @Override
@@ -95,12 +89,13 @@ public final class RecoverCluster extends BuiltInRunbook {
                                 .remedy("To rebuild the cluster from its data, first stop etcd there.")
                                 .thenByHand("Then ask again. The card says what the others would lose."));
             }
-            if (named.contains(place.address()) && place.unit().masked()) {
+            var masked = place.host().unit().filter(HostView.UnitFacts::masked);
+            if (named.contains(place.address()) && masked.isPresent()) {
                 return refusals.refuse(
                         RefusalCode.HAS_QUORUM,
-                        why + " " + place.unit().name() + " on " + place.address()
+                        why + " " + masked.get().name() + " on " + place.address()
                                 + " is masked, so I cannot read where its data directory is.",
-                        "Run `" + Mask.lift(place.unit())
+                        "Run `" + Mask.lift(masked.get())
                                 + "` there, which does not start etcd. Then ask again, and I compare the data.");
             }
         }
@@ -138,7 +133,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                     "Ask again with one of these addresses.");
         }
         var host = named.getFirst();
-        if (cluster.seen().facts(host).isEmpty()) {
+        if (cluster.seen().facts(host).isEmpty() || cluster.unreachedAddresses().contains(host)) {
             return refusals.refuse(
                     RefusalCode.INVALID_ARGUMENT,
                     "You listed " + host + " as `lost`, so I can neither read its data nor start it.",
@@ -171,6 +166,12 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refusals.refuseUnclearCluster(cluster.seen());
         }
 
+        var damage = cluster.isStatefulSet()
+                ? BlockingFindings.findDatabaseDamage(host, cluster.seen())
+                : Optional.<Finding>empty();
+        if (damage.isPresent()) {
+            return refusals.refuse(RefusalCode.DATA_UNUSABLE, damage.get().summary(), Remedy.diagnose());
+        }
         return cluster.hasSplitBrain()
                 ? planForSplit(ask, cluster, refusals, chosen.get())
                 : planFromSurvivor(ask, cluster, refusals, chosen.get());
@@ -210,6 +211,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                 || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasLaterHistory))) {
             return planForceNewCluster(ask, cluster, refusals, chosen);
         }
+        if (cluster.isStatefulSet()) {
+            return planForPods(ask, cluster, refusals, chosen, whole);
+        }
         var unknown =
                 survivors.stream().filter(one -> one.dataExtent().isEmpty()).findFirst();
         if (unknown.isPresent() && whole.stream().allMatch(one -> one.equals(unknown.get()) || one.isEmpty())) {
@@ -218,7 +222,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                     unknown.get(),
                     whole.stream().filter(SurvivingMember::isEmpty).toList());
         }
-        var started = whole.stream().filter(one -> !one.unit().stopped()).toList();
+        var started = whole.stream().filter(one -> !one.supervisor().stopped()).toList();
         if (cluster.isMajority(started)) {
             return refuseAlreadyStarted(started, cluster, refusals);
         }
@@ -231,6 +235,28 @@ public final class RecoverCluster extends BuiltInRunbook {
                         .isPresent()
                 ? planForceNewCluster(ask, cluster, refusals, chosen)
                 : together;
+    }
+
+    /// Kubernetes starts pods by itself, so a majority with data that is down is held. The furthest log among them has
+    /// every acknowledged write, and a lone start keeps all of it.
+    private static Planned planForPods(
+            Ask ask,
+            ClusterWithoutQuorum cluster,
+            RefusalFactory refusals,
+            SurvivingMember chosen,
+            List<SurvivingMember> whole) {
+        var running = whole.stream()
+                .filter(one -> !one.supervisor().stopped() && !one.isUnread())
+                .toList();
+        return cluster.isMajority(running)
+                ? refusals.refuse(
+                        RefusalCode.NO_QUORUM,
+                        Amounts.list(SurvivingMember.hostsOf(running))
+                                + " run with their data, but do not form a quorum. Nothing is lost yet.",
+                        Remedy.unlessDiagnosed(
+                                "Delete nothing. Check the NetworkPolicies, the DNS names and the peer certificates of"
+                                        + " the pods."))
+                : planForceNewCluster(ask, cluster, refusals, chosen);
     }
 
     private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
@@ -253,7 +279,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(one -> !one.address().equals(chosen.address()))
                 .filter(one -> one.dataExtent().isPresent())
                 .toList();
-        if (chosen.dataExtent().isEmpty() && !others.isEmpty()) {
+        if (chosen.dataExtent().isEmpty() && !others.isEmpty() && !chosen.isUnread()) {
             return refuseIncomparable(refusals, chosen, others);
         }
         return planIfMostData(others, new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
@@ -282,13 +308,13 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Refusal refuseIncomparable(
             RefusalFactory refusals, SurvivingMember chosen, List<SurvivingMember> others) {
         var at = chosen.address();
-        var unit = chosen.unit();
+
         return refusals.refuse(
                 RefusalCode.DATA_UNUSABLE,
                 "I cannot compare the data: " + chosen.describe() + ", and "
                         + others.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
                         + ".",
-                unit.running()
+                chosen.supervisor().running()
                         ? Remedy.ofCommand(
                                         "Stop etcd on " + at
                                                 + ", so that I can read its write-ahead log. That member serves no"
@@ -312,7 +338,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                         + ". But they do not form a quorum: either they exit again, or they cannot reach"
                         + " each other. Nothing is lost yet.",
                 adviseHealthCheck(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
-                        + started.getFirst().unit().name()
+                        + started.getFirst().supervisor().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
                         + " clock skew. Delete nothing. If you cannot fix one of them, ask `stop member`"
                         + " for each of them, and then ask again. Then I can compare their data.");
@@ -321,7 +347,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
     private static String adviseHealthCheck(List<SurvivingMember> started, ClusterWithoutQuorum cluster) {
         var silent = started.stream()
-                .filter(one -> one.unit().running())
+                .filter(one -> one.supervisor().running())
                 .filter(one -> one.isUnresponsive(cluster.seen()))
                 .toList();
         return cluster.isMajority(silent)

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -28,6 +30,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .or(() -> refusals.refuseMixedMajors(cluster.versions()))
                 .or(this::refuseUnknownVersion)
                 .or(this::checkUnits)
+                .or(this::checkPods)
                 .or(this::refuseParkedManifest)
                 .or(() -> cluster.hasSplitBrain()
                         ? Optional.empty()
@@ -68,8 +71,10 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                         + " they have accepted since then.";
     }
 
+    /// A pod that can run is held and read in any case.
     private Optional<Refusal> refuseWrongLostHost(Set<Address> lost) {
         return lost.stream()
+                .filter(address -> cluster.seen().pod(address).isEmpty())
                 .filter(address -> !cluster.hostsWithoutUnit().contains(address))
                 .filter(address -> !cluster.unreachedAddresses().contains(address))
                 .findFirst()
@@ -96,9 +101,22 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     }
 
     private Optional<Refusal> checkUnits() {
-        return cluster.usableHosts().stream()
+        return ClusterWithoutQuorum.machinesAmong(cluster.usableHosts()).stream()
                 .flatMap(place -> checkUnit(place).stream())
                 .findFirst();
+    }
+
+    private Optional<Refusal> checkPods() {
+        var seen = cluster.seen();
+        return ObservedPod.all(seen)
+                .filter(ObservedPod::canRunHelper)
+                .flatMap(pod -> BlockingFindings.findHostBlocker(pod.host().address(), seen).stream())
+                .filter(RebuildObstacles::blocksRebuild)
+                .findFirst()
+                .map(refusals::forCause)
+                .or(() -> new RebuildObstacles(seen)
+                        .find()
+                        .map(found -> refusals.refuse(found.code(), found.why(), found.remedy())));
     }
 
     private Optional<Refusal> checkUnit(EtcdHost place) {
@@ -108,12 +126,12 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.checkClientPort(cluster.seen().endpoints()))
-                .or(() -> guards.checkUnitRunsMember(cluster.peerUrl(place)));
+                .or(() -> guards.checkUnitRunsMember(cluster.peerUrl(place.launcher())));
     }
 
     /// kubelet would start, and etcd would not.
     private Optional<Refusal> refuseParkedManifest() {
-        return cluster.usableHosts().stream()
+        return ClusterWithoutQuorum.machinesAmong(cluster.usableHosts()).stream()
                 .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkManifest().stream())
                 .findFirst();
     }
@@ -138,7 +156,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     private Optional<Refusal> refuseUnknownVersion() {
         return cluster.versions().seen().isEmpty()
                 ? cluster.survivors().stream()
-                        .map(SurvivingMember::place)
+                        .flatMap(one -> one.place().asHost().stream())
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
                         .map(place -> refusals.refuse(
@@ -167,7 +185,8 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
 
     /// Two copies of one member would be two voters with one id.
     private Optional<Refusal> refuseDuplicateMembers() {
-        var survivors = cluster.survivors();
+        var survivors =
+                cluster.survivors().stream().filter(one -> !one.isUnread()).toList();
         return survivors.stream()
                 .filter(one -> survivors.stream()
                                 .filter(other -> other.log().equals(one.log()))

@@ -3,7 +3,6 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
@@ -15,7 +14,6 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
-import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
@@ -38,8 +36,8 @@ public final class RestoreCluster extends BuiltInRunbook {
     }
 
     @Override
-    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).rebuild(ask).restore(ask.word("SNAPSHOT"));
+    public PodFit fitOnPods(Ask ask, ClusterState seen) {
+        return PodFit.CHANGES_PODS;
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
-import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Launcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// - `etcd`: stands in for a restore tool that does not tell its version
 record RevisionBump(
-        ClusterWithoutQuorum cluster, List<EtcdHost> founders, NewClusterSteps.RestoreSource source, Version etcd) {
+        ClusterWithoutQuorum cluster, List<Launcher> founders, NewClusterSteps.RestoreSource source, Version etcd) {
     /// For writes that nobody saw, for each week since the source was written: 1,650 a second.
     private static final long WEEKLY_MARGIN = 1_000_000_000;
 
@@ -53,17 +53,17 @@ record RevisionBump(
                 + " error.";
     }
 
-    private String explainNoBump(EtcdHost place) {
+    private String explainNoBump(Launcher place) {
         var facts = place.facts();
         var row = VersionEffect.RESTORE_KEEPS_REVISIONS;
         return facts.restorerVersion()
-                        .map(version -> facts.restorer().orElseThrow() + " " + version + " on " + place.address())
+                        .map(version -> place.restoreTool().orElseThrow() + " " + version + " on " + place.address())
                         .orElse("etcd " + etcd)
                 + " " + row.effect() + "; " + row.remedy() + ".";
     }
 
     /// The tool's own version decides; it may be older or newer than etcd.
-    private Optional<EtcdHost> findHostWithOldTool() {
+    private Optional<Launcher> findHostWithOldTool() {
         return founders.stream()
                 .filter(place -> !place.facts().restorerVersion().orElse(etcd).bumpsRevisions())
                 .findFirst();

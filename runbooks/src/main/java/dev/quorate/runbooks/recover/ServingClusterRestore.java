@@ -18,7 +18,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
 
     /// Members that are down come first, and the leader last. So nobody is elected meanwhile, and the undo starts
     /// those first that have every write.
-    List<EtcdHost> hostsInStopOrder() {
+    List<Launcher> hostsInStopOrder() {
         return cluster.usableHosts().stream()
                 .sorted(Comparator.comparing(this::servesClients)
                         .thenComparing(place -> memberOn(place).map(Member::id).equals(Optional.of(health.leader()))))
@@ -93,9 +93,9 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                     "The cluster was at revision " + health.revision()
                             + " when I planned this; the snapshot has revision " + snapshot.revision() + ".");
         }
-        remarks.add("The current data is moved aside on each host, not deleted."
-                + " Until a majority of the members has started from the snapshot, `abort` brings back the"
-                + " current cluster with all its writes.");
+        remarks.add("The current data is moved aside on each host, not deleted." + " Until "
+                + (cluster.isStatefulSet() ? "the first pod" : "a majority of the members")
+                + " has started from the snapshot, `abort` brings back the" + " current cluster with all its writes.");
         remarks.add(
                 Remark.Kind.SAVES_FIRST,
                 "I save a snapshot of the current data first. That snapshot will lack the writes that"
@@ -150,17 +150,17 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                 .filter(member -> cluster.usableHosts().stream().noneMatch(place -> isMemberOnHost(member, place)));
     }
 
-    private boolean isMemberOnHost(Member member, EtcdHost place) {
+    private boolean isMemberOnHost(Member member, Launcher place) {
         return memberOn(place).filter(member::equals).isPresent()
                 || (!health.healthy(member) && member.isAt(place.address()));
     }
 
-    private boolean servesClients(EtcdHost place) {
+    private boolean servesClients(Launcher place) {
         return memberOn(place).filter(health::healthy).isPresent();
     }
 
-    private Optional<Member> memberOn(EtcdHost place) {
-        return place.wal().flatMap(log -> health.member(log.member()));
+    private Optional<Member> memberOn(Launcher place) {
+        return place.identity().flatMap(log -> health.member(log.member()));
     }
 
     private ClusterState seen() {

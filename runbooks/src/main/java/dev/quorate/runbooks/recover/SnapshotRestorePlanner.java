@@ -20,18 +20,22 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A cluster
 /// that serves gets the snapshot's file before it is stopped, which keeps the outage short.
+///
+/// In a StatefulSet one pod restores it, and the others join. So their data stays in place until the restore serves.
 record SnapshotRestorePlanner(
         Ask ask,
         ClusterWithoutQuorum cluster,
@@ -48,30 +52,33 @@ record SnapshotRestorePlanner(
                 !snapshot.alarms().isEmpty(),
                 new LoginAfterRestore(snapshot).canBotLogIn());
         var replaced = servingCluster().map(now -> now.health().id());
-        var newCluster = new NewClusterSteps(ask, cluster, cluster.usableHosts(), source, replaced);
-        return newCluster.plan(refusals, genesis -> plan(newCluster, genesis));
+        var newCluster = new NewClusterSteps(ask, cluster, founders(), source, replaced);
+        return newCluster.plan(refusals, (genesis, joins) -> plan(newCluster, genesis, joins));
     }
 
-    private Plan plan(NewClusterSteps newCluster, Genesis genesis) {
+    /// The scripts of a pod that is down may empty its data directory, and the snapshot would go with it.
+    private List<Launcher> founders() {
+        var all = cluster.usableHosts();
+        var serving = all.stream().filter(place -> cluster.seen().isServingAt(place.address()));
+        return cluster.isStatefulSet() ? List.of(serving.findFirst().orElseGet(all::getFirst)) : all;
+    }
+
+    private Plan plan(NewClusterSteps newCluster, Genesis genesis, List<Step> joins) {
         var places = newCluster.places();
         var steps = new ArrayList<Step>();
-        servingCluster().ifPresent(now -> {
-            steps.add(now.snapshotStep(ask));
-            places.forEach(place -> steps.add(sendSnapshotStep(place, new Check.Anything())));
-        });
-        var stopping =
-                servingCluster().map(ServingClusterRestore::hostsInStopOrder).orElse(places);
-        stopping.stream()
-                .filter(place -> place.unit().startsAtBoot())
-                .forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
-        stopping.forEach(place -> steps.add(HostSteps.stopAndMask(place, Risk.DISASTER, new Check.Anything())));
+        servingCluster().ifPresent(now -> steps.add(now.snapshotStep(ask)));
+        steps.addAll(new VolumeSteps(ask, cluster).prepare(Optional.empty(), snapshot.bytes()));
+        if (servingCluster().isPresent()) {
+            steps.addAll(sendSteps(newCluster, _ -> new Check.Anything()));
+        }
+        steps.addAll(stopSteps());
         places.forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         if (servingCluster().isEmpty()) {
-            places.forEach(place ->
-                    steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.dataDirectory()))));
+            steps.addAll(sendSteps(newCluster, place -> new HostCheck.NoData(place.address(), place.dataDirectory())));
         }
         steps.addAll(newCluster.restoreAndStartSteps(genesis));
         steps.addAll(newCluster.verifySteps(genesis));
+        steps.addAll(joins);
         if (places.size() > 1 && newCluster.source().admitsBot()) {
             steps.add(VerifySteps.compareData(ask, places.size()));
         }
@@ -80,16 +87,52 @@ record SnapshotRestorePlanner(
                         + moment.map(one -> one.point().describe()).orElseGet(snapshot::fileName),
                 ask,
                 genesis.clusterId(),
-                newCluster.version().toString(),
+                newCluster.describeVersion(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
-                places.stream().map(EtcdHost::focus).toList(),
+                cluster.usableHosts().stream().map(Launcher::focus).toList(),
                 remarks(newCluster, genesis),
                 steps);
     }
 
-    private Stream<Remark> describeAlarms(List<EtcdHost> places) {
+    private List<Step> stopSteps() {
+        var all = cluster.usableHosts();
+        var stopping = servingCluster()
+                .map(ServingClusterRestore::hostsInStopOrder)
+                .orElseGet(() -> cluster.isStatefulSet() ? cluster.sortEmptyFirst(all) : all);
+        var volumes = new VolumeSteps(ask, cluster);
+        var steps = new ArrayList<Step>();
+        ClusterWithoutQuorum.machinesAmong(stopping).stream()
+                .filter(host -> host.unit().startsAtBoot())
+                .forEach(host -> steps.add(HostSteps.disableUnit(host, Risk.DISASTER)));
+        for (var place : stopping) {
+            steps.add(place.stopForRebuild(new Check.Anything()));
+            if (servingCluster().isPresent()) {
+                steps.addAll(volumes.verifyCovered(place));
+            }
+        }
+        if (servingCluster().isEmpty()) {
+            steps.addAll(
+                    volumes.verifyNothingNewer(new SnapshotWarnings(snapshot, cluster.seen(), moment).restoredData()));
+        }
+        return steps;
+    }
+
+    private List<Step> sendSteps(NewClusterSteps newCluster, Function<Launcher, Check> before) {
+        var steps = new ArrayList<Step>();
+        for (var place : newCluster.places()) {
+            var send = sendSnapshotStep(place, before.apply(place));
+            steps.add(
+                    place instanceof PodLauncher pod
+                            ? send.withUndo(pod.discardSnapshot(newCluster.restoreAction(pod)))
+                            : send);
+        }
+        steps.addAll(newCluster.runToolSteps());
+        return steps;
+    }
+
+    private Stream<Remark> describeAlarms(List<Launcher> places) {
         return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
             case NOSPACE ->
                 Remark.of(
@@ -108,7 +151,7 @@ record SnapshotRestorePlanner(
         });
     }
 
-    private Step sendSnapshotStep(EtcdHost place, Check before) {
+    private Step sendSnapshotStep(Launcher place, Check before) {
         var at = place.address();
         return new Step(
                 "Send the snapshot to " + at,
@@ -161,6 +204,15 @@ record SnapshotRestorePlanner(
     }
 
     private Remark describeDiscardedData(SurvivingMember one) {
+        if (one.isUnread()) {
+            return Remark.of(
+                    Remark.Kind.DATA_RISK,
+                    one.describe() + ", so " + BotCommand.recover(one.address())
+                            + " may lose fewer writes. I read it before I move any data, and halt if it has "
+                            + (servingCluster().isPresent()
+                                    ? "writes that the running cluster lacks."
+                                    : "newer data than this restore."));
+        }
         var warnings = new SnapshotWarnings(snapshot, cluster.seen(), moment);
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
             return Remark.of(

@@ -18,9 +18,9 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostGuards;
-import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
@@ -66,6 +66,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                 .flatMap(one -> refuseUnstoppable(one, refusals).or(() -> refuseForeignSide(one, refusals)).stream())
                 .findFirst()
                 .or(() -> hostsToBackUp()
+                        .flatMap(place -> place.asHost().stream())
                         .flatMap(place -> new HostGuards(refusals, seen(), place)
                                 .checkSpaceForCopy(cluster.generation()).stream())
                         .findFirst());
@@ -106,24 +107,21 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
 
     /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
     /// last. So it has every write that its side has acknowledged. `disabled` must not start at a boot.
-    List<Step> stopSteps(Ask ask, SurvivingMember chosen, List<EtcdHost> disabled) {
+    List<Step> stopSteps(Ask ask, SurvivingMember chosen, List<Launcher> disabled) {
         var at = chosen.address();
         var steps = new ArrayList<Step>();
         var order = cluster.usableHosts().stream()
-                .sorted(Comparator.comparing((EtcdHost place) -> place.address().equals(at))
+                .sorted(Comparator.comparing((Launcher place) -> place.address().equals(at))
                         .thenComparing(this::isAnswering)
                         .thenComparing(place -> side.hosts().contains(place.address()))
                         .thenComparing(this::isLeader))
                 .toList();
         for (var place : order) {
             if (disabled.contains(place)) {
-                steps.add(HostSteps.disableUnit(place, Risk.DISASTER));
+                steps.add(HostSteps.disableUnit(place.asHost().orElseThrow(), Risk.DISASTER));
             }
             var before = new Check.Anything();
-            steps.add(
-                    isAnswering(place)
-                            ? HostSteps.stopAndMask(place, Risk.DISASTER, before)
-                            : HostSteps.holdStopped(place, Risk.DISASTER, before));
+            steps.add(isAnswering(place) ? place.stopForRebuild(before) : place.stopWithUniqueData(before));
         }
         var sides = split.sides().stream().map(SplitBrain.Side::hosts).toList();
         var isFurthest =
@@ -177,7 +175,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         return split.sides().stream().filter(other -> !other.equals(side));
     }
 
-    private Stream<EtcdHost> hostsToBackUp() {
+    private Stream<Launcher> hostsToBackUp() {
         return otherSides()
                 .flatMap(other -> findSurvivor(other.source()).stream())
                 .map(SurvivingMember::place);
@@ -187,17 +185,17 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         return SurvivingMember.findAt(host, cluster.hostsWithWal());
     }
 
-    private boolean isAnswering(EtcdHost place) {
+    private boolean isAnswering(Launcher place) {
         return findStatus(place).isPresent();
     }
 
-    private boolean isLeader(EtcdHost place) {
+    private boolean isLeader(Launcher place) {
         return findStatus(place)
                 .filter(own -> own.memberId().equals(own.leader()))
                 .isPresent();
     }
 
-    private Optional<EndpointView.Status> findStatus(EtcdHost place) {
+    private Optional<EndpointView.Status> findStatus(Launcher place) {
         return seen().answered().stream()
                 .filter(view -> view.endpoint().address().equals(place.address()))
                 .map(EndpointView.Answered::status)

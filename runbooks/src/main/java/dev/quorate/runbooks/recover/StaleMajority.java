@@ -13,7 +13,8 @@ import java.util.Optional;
 ///
 /// - `chosen`: the member that has the data
 record StaleMajority(SurvivingMember chosen, Copies copies) {
-    /// Returns empty if the cluster has all of the named member's data, or if that is unknown.
+    /// Returns empty if the cluster has all of the named member's data, or if that is unknown and the run cannot find
+    /// it out.
     static Optional<StaleMajority> find(Ask ask, ClusterWithoutQuorum cluster) {
         if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.hasSplitBrain()) {
             return Optional.empty();
@@ -22,8 +23,9 @@ record StaleMajority(SurvivingMember chosen, Copies copies) {
         var copies = new Copies(cluster.seen(), health);
         return cluster.survivors().stream()
                 .filter(one -> named.size() == 1 && one.address().equals(named.getFirst()))
-                .filter(one -> one.isUnresponsive(cluster.seen()))
-                .filter(one -> Copies.isUnique(copies.standing(one.address())))
+                .filter(one -> VolumeSteps.isUncompared(one.place(), cluster.seen())
+                        ? health.quorum().holds()
+                        : one.isUnresponsive(cluster.seen()) && Copies.isUnique(copies.standing(one.address())))
                 .findFirst()
                 .map(one -> new StaleMajority(one, copies));
     }
@@ -40,11 +42,14 @@ record StaleMajority(SurvivingMember chosen, Copies copies) {
 
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.
     Remark warning() {
+        var at = chosen.address();
+        var reason = VolumeSteps.isUncompared(chosen.place(), copies.seen())
+                ? "I stop the running members only if the volume of " + at + " has data that they have lost."
+                : "The running members have lost data that " + at + " still has: " + copies.words(at)
+                        + ". I stop the running members.";
         return Remark.of(
                 Remark.Kind.DATA_RISK,
-                "The running members have lost data that " + chosen.address() + " still has: "
-                        + copies.words(chosen.address())
-                        + ". I stop the running members. Anything that clients wrote to them since that loss will not"
+                reason + " Anything that clients wrote to them since that loss will not"
                         + " be in the recovered cluster. Their data is moved aside, not deleted.");
     }
 }

@@ -12,7 +12,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Launcher;
 import java.util.List;
 
 /// The alarms in the databases of the members that go on. etcd raises them again at every start, even if they name a
@@ -87,7 +87,7 @@ record StoredAlarms(Ask ask, List<SurvivingMember> goingOn) {
         return smallestQuota(goingOn.stream().map(SurvivingMember::place).toList());
     }
 
-    static long smallestQuota(List<EtcdHost> places) {
-        return places.stream().mapToLong(place -> place.unit().quota()).min().orElse(UnitFacts.DEFAULT_QUOTA);
+    static long smallestQuota(List<Launcher> places) {
+        return places.stream().mapToLong(Launcher::quota).min().orElse(UnitFacts.DEFAULT_QUOTA);
     }
 }

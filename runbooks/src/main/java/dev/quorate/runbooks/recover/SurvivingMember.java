@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
@@ -11,10 +12,13 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.PodLauncher;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -23,12 +27,18 @@ import java.util.function.BiPredicate;
 /// does not count: its member was wiped and restarted under its old id, and has forgotten what it agreed to.
 ///
 /// - `copy`: read from its files, or reported by a member that answers
-record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
+record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> copy) {
 
-    static Optional<SurvivingMember> findOn(HostView host, ClusterState seen) {
-        return EtcdHost.of(host)
-                .flatMap(place ->
-                        place.wal().map(log -> new SurvivingMember(place, log, Copy.on(host.address(), seen))))
+    /// A pod whose volume is unread counts, unless its etcd has found that empty. Its member is then NOBODY, and
+    /// `expected` stands for its cluster.
+    static Optional<SurvivingMember> findOn(Launcher place, ClusterState seen, ClusterId expected) {
+        var mayHaveData =
+                place instanceof PodLauncher(var pod) && place.host().data().isEmpty() && !pod.isReportedEmpty();
+        return place.identity()
+                .or(() -> mayHaveData
+                        ? Optional.of(new HostView.WalIdentity(MemberId.NOBODY, expected))
+                        : Optional.empty())
+                .map(log -> new SurvivingMember(place, log, Copy.on(place.address(), seen)))
                 .filter(one -> one.walEnd().filter(end -> end.index() == 0).isEmpty());
     }
 
@@ -44,8 +54,13 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
         return place.address();
     }
 
-    HostView.UnitFacts unit() {
-        return place.unit();
+    Supervisor supervisor() {
+        return place.supervisor();
+    }
+
+    /// Whether only the run can tell what is on its volume.
+    boolean isUnread() {
+        return log.member().isNobody();
     }
 
     /// Whether no endpoint answers as this member.
@@ -60,7 +75,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
 
     /// The database of a member that does not answer.
     Optional<DatabaseEnd> database() {
-        return place.dataFacts().flatMap(HostView.DataDirectory::database);
+        return place.host().data().flatMap(HostView.DataDirectory::database);
     }
 
     Optional<DataExtent> dataExtent() {
@@ -97,21 +112,24 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     /// A learner can once its log has an entry that promotes it, and nothing can be appended to a damaged log.
     boolean canStartAlone(ClusterState seen) {
         var isDamaged =
-                place.dataFacts().filter(HostView.DataDirectory::damaged).isPresent();
+                place.host().data().filter(HostView.DataDirectory::damaged).isPresent();
         return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
     /// A clause that says which data the host has, and whether its etcd is running.
     String describe() {
+        if (isUnread()) {
+            return address() + " has a volume that I have not read";
+        }
         if (dataExtent().isEmpty()) {
             return address()
-                    + (unit().running()
+                    + (supervisor().running()
                             ? " has data that I cannot read while etcd is running there"
                             : " has data that I could not read");
         }
         return describeHostData()
                 + walEnd().map(end -> end.torn() ? ", and its last WAL entry is incomplete" : "")
-                        .orElse(unit().running() ? ", and etcd is running there" : "");
+                        .orElse(supervisor().running() ? ", and etcd is running there" : "");
     }
 
     /// How far its data goes, for a sentence that compares two.
@@ -127,7 +145,10 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     /// about the data: a wrong flag also fails the unit, as does a start that finds no quorum within 90 s.
     boolean isCrashing() {
         return walEnd().isEmpty()
-                && (place.unit().crashLoops() || place.unit().activeState().equals("failed"));
+                && place.host()
+                        .unit()
+                        .filter(unit -> unit.crashLoops() || unit.activeState().equals("failed"))
+                        .isPresent();
     }
 
     /// Whether the member has never had a write, like one that lost its disk and bootstrapped its cluster again.
@@ -153,7 +174,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     private Optional<DataTimes> dataTimes() {
-        return place.dataFacts().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
+        return place.host().data().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
     }
 
     boolean isAcrossBreakFrom(SurvivingMember other) {

@@ -142,6 +142,10 @@ public final class HostSteps {
     }
 
     public static Step moveDataAside(EtcdHost place, String suffix, Risk risk) {
+        return moveDataAside(place.launcher(), suffix, risk);
+    }
+
+    public static Step moveDataAside(Launcher place, String suffix, Risk risk) {
         var at = place.address();
         var data = place.dataDirectory();
         var putBack = new Undo.By(
@@ -153,7 +157,7 @@ public final class HostSteps {
                 "Move the data in " + data + " aside on " + at,
                 risk,
                 at.value(),
-                new HostCheck.Fenced(at, place.unit().name()),
+                place.stoppedCheck(),
                 new Action.SetAside(at, data, suffix),
                 new HostCheck.NoData(at, data),
                 putBack,
@@ -161,14 +165,14 @@ public final class HostSteps {
     }
 
     /// A copy changes nothing that is there, so there is nothing to undo; it stays until somebody deletes it.
-    public static Step copyData(EtcdHost place, String suffix, Risk risk) {
+    public static Step copyData(Launcher place, String suffix, Risk risk) {
         var at = place.address();
         var data = place.dataDirectory();
         return new Step(
                 "Back up " + data + "/member on " + at,
                 risk,
                 at.value(),
-                new HostCheck.Fenced(at, place.unit().name()),
+                place.stoppedCheck(),
                 new Action.CopyData(at, data, suffix),
                 copyExists(place, suffix),
                 new Undo.NotNeeded(),
@@ -176,7 +180,7 @@ public final class HostSteps {
     }
 
     /// The file of checksums gets its name last, when the copy is verified and on disk.
-    public static Check copyExists(EtcdHost place, String suffix) {
+    public static Check copyExists(Launcher place, String suffix) {
         return new HostCheck.DataEntry(place.address(), place.dataDirectory(), "member." + suffix + ".cksum");
     }
 

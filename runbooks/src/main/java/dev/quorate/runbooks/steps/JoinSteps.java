@@ -52,8 +52,12 @@ public record JoinSteps(
     }
 
     private List<Step> joinAsVoter(Step setAside) {
-        var steps = new ArrayList<>(List.of(setAside));
-        steps.addAll(start.makeStartable());
+        return Stream.concat(Stream.of(setAside), joinEmpty().stream()).toList();
+    }
+
+    /// Like `joinAsVoter`, for a host whose data is set aside already.
+    public List<Step> joinEmpty() {
+        var steps = new ArrayList<>(start.makeStartable());
         if (joinsAsLearner()) {
             steps.add(addMemberStep());
             steps.addAll(start.prepare());

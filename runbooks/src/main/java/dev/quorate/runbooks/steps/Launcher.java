@@ -1,16 +1,22 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// The steps that stop a member's etcd, start it once with other settings, and start it as usual. A runbook that is
@@ -22,6 +28,15 @@ import java.util.function.Function;
 /// | start once | a drop-in     | a manifest over its own   | an ephemeral container |
 /// | as usual   | unmask, start | unmask and start kubelet  | delete the pod         |
 public sealed interface Launcher permits SystemdLauncher, PodLauncher {
+    /// Empty unless a unit runs etcd on this host, or it is a pod in which a helper can run.
+    static Optional<Launcher> of(HostView view, ClusterState seen) {
+        return view.pod().isPresent()
+                ? ObservedPod.at(view.address(), seen)
+                        .filter(ObservedPod::canRunHelper)
+                        .map(PodLauncher::new)
+                : EtcdHost.of(view).map(EtcdHost::launcher);
+    }
+
     HostView.Reached host();
 
     HostFocus focus();
@@ -42,6 +57,70 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     /// Hands the start as a new member to `plan`, or refuses if etcd's settings cannot be overridden safely.
     Planned planJoin(
             PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan);
+
+    /// Like `planJoin`, for a cluster that the plan has yet to rebuild. `replay` is what its only member will send.
+    Planned planRejoin(
+            ClusterState seen,
+            RefusalFactory refusals,
+            BootstrapSettings bootstrap,
+            Version version,
+            RaftLogReplay replay,
+            Function<JoinStart, Planned> plan);
+
+    /// Hands the start with force-new-cluster to `plan`, or refuses. `withSnapshot` makes etcd take one at once.
+    Planned planLoneStart(
+            ClusterState seen,
+            RefusalFactory refusals,
+            Url peerUrl,
+            boolean withSnapshot,
+            Function<LoneStart, Planned> plan);
+
+    /// Stops etcd for a recovery or a restore, whether or not it votes. The undo starts it again, if that is safe.
+    Step stopForRebuild(Check before);
+
+    /// Like `stopForRebuild`, for data that the other members could overwrite after an undo.
+    Step stopWithUniqueData(Check before);
+
+    /// Holds while etcd is stopped, and cannot start by itself.
+    Check stoppedCheck();
+
+    /// A setting of etcd's usual start, named by its variable.
+    Optional<String> setting(String variable);
+
+    long quota();
+
+    /// The version of etcd that would start.
+    Version version();
+
+    /// False if `version` is only a guess that no card may show.
+    default boolean showsVersion() {
+        return true;
+    }
+
+    /// The program that restores a snapshot here.
+    Optional<String> restoreTool();
+
+    /// Whose data is here, as far as that is known.
+    default Optional<HostView.WalIdentity> identity() {
+        return host().wal();
+    }
+
+    /// For what only a machine has: a boot, a unit, and files that are read before an approval.
+    default Optional<EtcdHost> asHost() {
+        return EtcdHost.of(host());
+    }
+
+    default Supervisor supervisor() {
+        return host().supervisor().orElseThrow();
+    }
+
+    default HostView.Facts facts() {
+        return host().facts();
+    }
+
+    default String dataDirectory() {
+        return focus().dataDirectory();
+    }
 
     /// Waits until clients are sent to a member that has started, where that takes more than its start.
     default List<Step> awaitClients() {

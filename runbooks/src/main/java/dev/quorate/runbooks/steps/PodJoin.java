@@ -3,13 +3,11 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.MemberQuota;
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
-import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -31,7 +29,7 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
         var data = launcher.focus().dataDirectory();
         return launcher.newStep(
                 "Move the data in " + data + " aside in " + name(),
-                launcher.held(),
+                launcher.stoppedCheck(),
                 new Action.SetAside(launcher.address(), data, suffix),
                 noData(),
                 30);
@@ -56,15 +54,7 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
     @Override
     public Step start(Risk risk, String suffix) {
         var changes = settings.changes(liftsQuota() ? Map.of(MemberQuota.QUOTA_VARIABLE, "-1") : Map.of());
-        var start = new PodAction.StartInPod(
-                launcher.target(),
-                PodRepairFacts.JOIN_PREFIX + launcher.stamp(),
-                launcher.pod().facts().repair().usualImage().orElseThrow(),
-                peerUrl,
-                changes.variables(),
-                changes.flags(),
-                changes.rewritesState(),
-                changes.command());
+        var start = launcher.startOnce(peerUrl, changes);
         var title = "Start etcd as a new member in a temporary container of " + name();
         return launcher.newStep(title, noData(), start, hasClusterData(Optional.empty()), 120);
     }

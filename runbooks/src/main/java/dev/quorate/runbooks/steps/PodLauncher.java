@@ -1,6 +1,8 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -12,15 +14,19 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRepairs;
+import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.PodTarget;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
@@ -42,6 +48,12 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
 
     /// Enough to schedule a pod, and to provide and attach its volume.
     private static final int POD_SECONDS = 300;
+
+    private static final int RESTORE_SECONDS = 1800;
+
+    /// For an image with a tag such as `latest`, while no member answers. If its tool is older, a restore halts while
+    /// it can still be undone.
+    private static final Version RECENT_VERSION = new Version(3, 6, 0);
 
     @Override
     public HostView.Reached host() {
@@ -120,13 +132,73 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     }
 
     private Step hold(Optional<MemberId> voter, Check before) {
-        var release = new Undo.By(
-                "delete the held pod " + pod.name() + ", so that etcd starts again, if that is safe",
-                List.of(new PodAction.ReleasePod(target())),
-                new PodCheck.Released(target()));
+        var release = release("delete the held pod " + pod.name() + ", so that etcd starts again, if that is safe");
         var hold = new PodAction.HoldPod(target(), voter);
-        return newStep("Stop etcd and hold the pod " + pod.name(), before, hold, held(), CONTAINER_SECONDS)
+        return newStep("Stop etcd and hold the pod " + pod.name(), before, hold, stoppedCheck(), CONTAINER_SECONDS)
                 .withUndo(release);
+    }
+
+    Undo release(String words) {
+        return new Undo.By(words, List.of(new PodAction.ReleasePod(target())), new PodCheck.Released(target()));
+    }
+
+    /// A rebuild adds all helpers before its first hold, so that an image that cannot be pulled costs no outage.
+    public Step addHelperForRebuild() {
+        return forRebuild(addHelper(Optional.of(uid()), new Check.Anything()));
+    }
+
+    /// A pod that was held before stays so.
+    @Override
+    public Step stopForRebuild(Check before) {
+        var hold = forRebuild(hold(Optional.empty(), before));
+        return pod.isHeld() ? hold.forGood() : hold;
+    }
+
+    /// An undo releases such a pod only beside a quorum that has all its data.
+    @Override
+    public Step stopWithUniqueData(Check before) {
+        return stopForRebuild(before);
+    }
+
+    public Step holdAsLost() {
+        var title = "Hold the lost pod " + pod.name();
+        var hold = new PodAction.HoldLostPod(target(), uid());
+        return forRebuild(newStep(title, new Check.Anything(), hold, new PodCheck.HoldSet(target()), 30));
+    }
+
+    public Step runRestoreTool(Action.RestoreData restore, Check before) {
+        var run = new PodAction.RunRestoreTool(target(), "restore-" + stamp(), usualImage(), restore);
+        var title = "Run " + restore.program() + " in a temporary container of " + pod.name();
+        return forRebuild(
+                newStep(title, before, run, new PodCheck.Completed(target(), run.container()), RESTORE_SECONDS));
+    }
+
+    public Undo discardSnapshot(Action.RestoreData restore) {
+        return new Undo.By(
+                "delete the snapshot that was sent to " + pod.name(),
+                List.of(new PodAction.DiscardSnapshot(target(), restore)),
+                new HostCheck.NothingAside(
+                        address(), dataDirectory(), restore.snapshotName().split("\\.", 2)[1]));
+    }
+
+    /// The new pod has no helper, so nothing could take this start back.
+    public Step startRestored(Url peerUrl, HostView.WalIdentity log, Check serves) {
+        var usual = recreate(peerUrl, holdsLog(log));
+        return forRebuild(newStep(usual.title(), usual.before(), usual.action(), serves, POD_SECONDS))
+                .sealing("clients may write to the restored cluster at once");
+    }
+
+    /// The guards allow work on a cluster without quorum only under the risk DISASTER.
+    static Step forRebuild(Step step) {
+        return new Step(
+                step.title(),
+                Risk.DISASTER,
+                step.target(),
+                step.before(),
+                step.action(),
+                step.after(),
+                step.undo(),
+                step.waitSeconds());
     }
 
     @Override
@@ -183,10 +255,106 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                     "I do not change " + pod.name() + " myself, because " + misfit.get() + ".",
                     new PodRepairs(pod).replace());
         }
-        var quota = MemberQuota.forHost(address(), now.seen(), Set.of()).bytes();
+        var quota = quota();
         var mayOutgrow = RaftLogReplay.estimateForJoiner(address(), now.seen()).canExceedQuota(quota);
         return plan.apply(new PodJoin(
                 this, settings, peerUrl, now.health().revision(), mayOutgrow ? Optional.of(quota) : Optional.empty()));
+    }
+
+    /// The only member has restarted after a snapshot, so it sends its database, and no log is replayed.
+    @Override
+    public Planned planRejoin(
+            ClusterState seen,
+            RefusalFactory refusals,
+            BootstrapSettings bootstrap,
+            Version version,
+            RaftLogReplay replay,
+            Function<JoinStart, Planned> plan) {
+        var settings = new JoinSettings(pod, bootstrap.initialCluster());
+        var misfit =
+                version.hasLearners() ? settings.findMisfit() : Optional.of("etcd " + version + " has no learners");
+        return misfit.isPresent()
+                ? refuseRebuild(refusals, misfit.get())
+                : plan.apply(new PodJoin(this, settings, bootstrap.own().getFirst(), 1, Optional.empty()));
+    }
+
+    @Override
+    public Planned planLoneStart(
+            ClusterState seen,
+            RefusalFactory refusals,
+            Url peerUrl,
+            boolean withSnapshot,
+            Function<LoneStart, Planned> plan) {
+        var settings = new JoinSettings(pod, "");
+        var forced = BootstrapSettings.forceNewCluster(withSnapshot);
+        return forced.keySet().stream().allMatch(settings::canSet)
+                ? plan.apply(new PodLoneStart(this, settings.override(forced), peerUrl))
+                : refuseRebuild(refusals, "snapshot-count or force-new-cluster is set in the text of a shell");
+    }
+
+    private Refusal refuseRebuild(RefusalFactory refusals, String misfit) {
+        return refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
+                "I do not change " + pod.name() + " myself, because " + misfit + ".",
+                new RebuildObstacles(pod.host().seen()).leaveToChart());
+    }
+
+    Action startOnce(Url peerUrl, JoinSettings.Changes changes) {
+        return new PodAction.StartInPod(
+                target(),
+                PodRepairFacts.JOIN_PREFIX + stamp(),
+                usualImage(),
+                peerUrl,
+                changes.variables(),
+                changes.flags(),
+                changes.rewritesState(),
+                changes.command());
+    }
+
+    private String usualImage() {
+        return pod.facts().repair().usualImage().orElseThrow();
+    }
+
+    @Override
+    public Optional<String> setting(String variable) {
+        return pod.facts().template().setting(variable);
+    }
+
+    @Override
+    public long quota() {
+        return MemberQuota.forHost(address(), pod.host().seen(), Set.of()).bytes();
+    }
+
+    @Override
+    public Version version() {
+        return findVersion().orElse(RECENT_VERSION);
+    }
+
+    @Override
+    public boolean showsVersion() {
+        return findVersion().isPresent();
+    }
+
+    /// An image's tag need not be etcd's version, so an answer of any pod comes first.
+    private Optional<Version> findVersion() {
+        return pod.host().seen().answered().stream()
+                .map(view -> view.status().version())
+                .min(Version::compareTo)
+                .or(facts()::etcdVersion);
+    }
+
+    @Override
+    public Optional<String> restoreTool() {
+        return Optional.of(version().hasEtcdutl() ? "etcdutl" : "etcdctl");
+    }
+
+    @Override
+    public Optional<HostView.WalIdentity> identity() {
+        var answer = pod.host().seen().answered().stream()
+                .filter(view -> view.endpoint().address().equals(address()))
+                .map(EndpointView.Answered::status)
+                .findFirst();
+        return host().wal().or(() -> answer.map(own -> new HostView.WalIdentity(own.memberId(), own.clusterId())));
     }
 
     @Override
@@ -215,7 +383,8 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         return remarks.build();
     }
 
-    Check held() {
+    @Override
+    public Check stoppedCheck() {
         return new PodCheck.Held(target());
     }
 

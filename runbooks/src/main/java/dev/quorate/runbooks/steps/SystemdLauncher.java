@@ -1,12 +1,14 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -111,14 +113,67 @@ public sealed interface SystemdLauncher extends Launcher permits UnitLauncher, S
     default Planned planJoin(
             PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan) {
         var replay = RaftLogReplay.estimateForJoiner(address(), now.seen());
-        var lifted = QuotaOverride.ifNeeded(now.seen(), place(), now.version(), replay);
-        return UnitOverrides.forJoining(refusals, place(), bootstrap, lifted, FileTimestamp.of(now.seen()))
-                .planOrRefuse(overrides ->
-                        plan.apply(joinWith(overrides, bootstrap.own().getFirst())));
+        return planRejoin(now.seen(), refusals, bootstrap, now.version(), replay, plan);
     }
 
-    default JoinStart joinWith(UnitOverrides overrides, Url peerUrl) {
-        return new SystemdJoin(this, overrides, peerUrl);
+    @Override
+    default Planned planRejoin(
+            ClusterState seen,
+            RefusalFactory refusals,
+            BootstrapSettings bootstrap,
+            Version version,
+            RaftLogReplay replay,
+            Function<JoinStart, Planned> plan) {
+        var lifted = QuotaOverride.ifNeeded(seen, place(), version, replay);
+        return UnitOverrides.forJoining(refusals, place(), bootstrap, lifted, FileTimestamp.of(seen))
+                .planOrRefuse(overrides -> plan.apply(
+                        new SystemdJoin(this, overrides, bootstrap.own().getFirst())));
+    }
+
+    @Override
+    default Planned planLoneStart(
+            ClusterState seen,
+            RefusalFactory refusals,
+            Url peerUrl,
+            boolean withSnapshot,
+            Function<LoneStart, Planned> plan) {
+        return UnitOverrides.forSingleStart(refusals, place(), withSnapshot, FileTimestamp.of(seen))
+                .planOrRefuse(forced -> plan.apply(new SystemdLoneStart(this, forced, peerUrl, withSnapshot)));
+    }
+
+    @Override
+    default Step stopForRebuild(Check before) {
+        return HostSteps.stopAndMask(place(), Risk.DISASTER, before);
+    }
+
+    @Override
+    default Step stopWithUniqueData(Check before) {
+        return HostSteps.holdStopped(place(), Risk.DISASTER, before);
+    }
+
+    @Override
+    default Check stoppedCheck() {
+        return new HostCheck.Fenced(address(), unit());
+    }
+
+    @Override
+    default Optional<String> setting(String variable) {
+        return place().unit().setting(variable);
+    }
+
+    @Override
+    default long quota() {
+        return place().unit().quota();
+    }
+
+    @Override
+    default Version version() {
+        return place().version();
+    }
+
+    @Override
+    default Optional<String> restoreTool() {
+        return facts().restorer();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.WipedDataCause;
@@ -48,15 +49,24 @@ public final class EmptyStartCause {
     }
 
     /// Returns why no member may start now. `seen` must hold the logs of the pods that do not answer.
-    public static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
-        var empty = ObservedPod.all(seen)
+    public static Optional<StartVerdict> findObjectionToStart(StartRequest start, ClusterState seen) {
+        var pending = start.pending();
+        var pods = ObservedPod.all(seen)
+                .filter(pod -> !pending.stopped().contains(pod.host().address())
+                        && !pending.started().contains(pod.host().address()))
+                .toList();
+        var empty = pods.stream()
                 .filter(pod -> (canVote(pod) && detect(pod).isPresent()) || mayStartEmpty(pod))
                 .<StartVerdict>map(pod -> new StartVerdict.Unsafe(
                         StartVerdict.Reason.DATA,
                         "The volume of " + pod.name()
                                 + " is empty, and its etcd could help to elect a leader that lacks writes.",
                         Remedy.diagnose(pod.host().address())));
-        var unknown = ObservedPod.all(seen)
+        if (start.kind() == StartRequest.Kind.UNDO_RECOVERY) {
+            // The rollback has read each volume before it released its pod.
+            return empty.findFirst();
+        }
+        var unknown = pods.stream()
                 .filter(EmptyStartCause::mayVoteWithUnknownData)
                 .<StartVerdict>map(pod -> new StartVerdict.Unknown(
                         "etcd runs in " + pod.name() + ", and its log does not show that it still has its data.",

@@ -77,13 +77,18 @@ public record JoinSettings(ObservedPod pod, String members) {
         return !isShellText() || pod.template().flag(variable).isEmpty();
     }
 
-    /// etcd refuses a flag whose variable is set too, so each setting is overridden in the form that it has.
+    /// Returns the changes for a join, and for `more` settings.
     public Changes changes(Map<String, String> more) {
         var settings = new TreeMap<>(more);
         settings.put(STATE, "existing");
         if (!hasSameMembers()) {
             settings.put(MEMBERS, members);
         }
+        return override(settings);
+    }
+
+    /// etcd refuses a flag whose variable is set too, so each setting is overridden in the form that it has.
+    public Changes override(SortedMap<String, String> settings) {
         var variables = new TreeMap<String, String>();
         var flags = new ArrayList<String>();
         settings.forEach((variable, value) -> {
@@ -94,7 +99,7 @@ public record JoinSettings(ObservedPod pod, String members) {
             }
         });
         if (!replacesScripts()) {
-            return new Changes(variables, flags, isShellText() && !variables.containsKey(STATE), List.of());
+            return new Changes(variables, flags, settings.containsKey(STATE) && !canSet(STATE), List.of());
         }
         // etcd logs each variable of its prefix that it does not know, with the value.
         variables.put("ETCD_ROOT_PASSWORD", "");

@@ -61,11 +61,11 @@ public final class StartGate {
         return switch (supervisor) {
             case HostSupervisor onHost ->
                 onHost.fenced() ? Optional.empty() : Optional.of(judgeUnit(start, host, onHost.unit()));
-            case StatefulSetPod pod -> Optional.of(judgePod(host, pod));
+            case StatefulSetPod pod -> Optional.of(judgePod(start, host, pod));
         };
     }
 
-    private static StartVerdict judgePod(ObservedHost host, StatefulSetPod pod) {
+    private static StartVerdict judgePod(StartRequest start, ObservedHost host, StatefulSetPod pod) {
         if (pod.forcesNewCluster()) {
             return refuseForcedStart(host, "Remove that setting from the template of the StatefulSet.");
         }
@@ -75,7 +75,7 @@ public final class StartGate {
                     "The claim of " + pod.name() + " was deleted, so its next pod would start with an empty volume.",
                     Remedy.diagnose(host.address()).withCaution("Do not delete the pod."));
         }
-        return EmptyStartCause.findObjectionToStart(host.seen()).orElseGet(StartVerdict.Safe::new);
+        return EmptyStartCause.findObjectionToStart(start, host.seen()).orElseGet(StartVerdict.Safe::new);
     }
 
     private static StartVerdict refuseForcedStart(ObservedHost host, String cure) {

@@ -1,0 +1,86 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.plan.RefusalCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What keeps a recovery or a restore from holding all pods, and from starting each of them again.
+public record RebuildObstacles(ClusterState seen) {
+
+    /// Pods that cannot run are left out, as they are in the plan.
+    public Optional<PodObstacles.Obstacle> find() {
+        var pods = ObservedPod.all(seen).filter(ObservedPod::canRunHelper).toList();
+        return pods.stream()
+                .flatMap(pod -> findInState(pod).or(() -> findInInstallation(pod)).stream())
+                .findFirst();
+    }
+
+    /// A probe kills any member that waits for a quorum, so that says nothing against its pod.
+    public static boolean blocksRebuild(Finding hostFault) {
+        return !hostFault.code().equals(ProbeKill.OWN_FAULT);
+    }
+
+    private Optional<PodObstacles.Obstacle> findInState(ObservedPod pod) {
+        if (!pod.facts().repair().joinContainers().allMatch(PodRepairFacts.Ephemeral::hasEnded)) {
+            return Optional.of(new PodObstacles.Obstacle(
+                    RefusalCode.MEMBER_RUNNING,
+                    "etcd runs in a temporary container of " + pod.name() + ", which ends only with its pod.",
+                    afterHolds(List.of(pod.release())).thenAskAgain()));
+        }
+        return PodRiskDetector.detectDeletedClaim(pod).map(loss -> {
+            var cures = new ArrayList<>(loss.cures());
+            cures.add(
+                    pod.isReportedEmpty()
+                            ? pod.kubectl(
+                                    "Its volume is empty, so let the pod get a new one:", "delete pod " + pod.name())
+                            : new Cure.ByHand(
+                                    "Only then delete the pod, and bind that volume to a new claim of the same name."));
+            return new PodObstacles.Obstacle(
+                    RefusalCode.DATA_AT_RISK, loss.summary(), afterHolds(cures).thenAskAgain());
+        });
+    }
+
+    private Optional<PodObstacles.Obstacle> findInInstallation(ObservedPod pod) {
+        var all = pod.set().replicas() == 1
+                ? new PodObstacles(pod).listForRestart()
+                : new PodObstacles(pod).listForJoin();
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        var why = all.stream().map(PodObstacles.Obstacle::why).collect(Collectors.joining(" "));
+        var cures = all.stream()
+                .flatMap(one -> one.remedy().cures().stream())
+                .distinct()
+                .toList();
+        var needsChart = all.stream().anyMatch(one -> one.code() == RefusalCode.UNSUPPORTED_INSTALLATION);
+        return Optional.of(
+                needsChart && (cures.isEmpty() || !pod.host().isUp())
+                        ? new PodObstacles.Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, why, leaveToChart())
+                        : new PodObstacles.Obstacle(
+                                all.getFirst().code(), why, afterHolds(cures).thenAskAgain()));
+    }
+
+    /// For an installation that no plan can rebuild.
+    public Remedy leaveToChart() {
+        return afterHolds(
+                List.of(new Cure.ByHand("Delete no claim, and do not scale or restart the StatefulSet. Copy every"
+                        + " volume that still has data. Then follow your chart's manual for disaster recovery.")));
+    }
+
+    /// Pods without data could found an empty cluster as soon as no member with data answers them.
+    private Remedy afterHolds(List<Cure> cures) {
+        var holds = ObservedPod.all(seen)
+                .filter(pod -> !pod.isHeld() && pod.isReportedEmpty() && !cures.contains(pod.release()))
+                .map(pod -> new PodRepairs(pod)
+                        .hold("Hold " + pod.name() + " down now, so that it cannot start an empty cluster:"));
+        return Remedy.of(Stream.concat(holds, cures.stream()).toList());
+    }
+}

@@ -1,0 +1,148 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.VolumeCheck;
+import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.PodLauncher;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The steps by which a run learns of pods what planning knows of hosts: the free space, and the data. For hosts each
+/// method returns nothing.
+record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
+
+    private static final int READ_SECONDS = 120;
+
+    /// Whether it is a pod that does not serve, and whose volume is not read.
+    static boolean isUncompared(Launcher place, ClusterState seen) {
+        return place instanceof PodLauncher && place.host().data().isEmpty() && !seen.isServingAt(place.address());
+    }
+
+    /// Gives each pod a helper, and checks the space while nothing is stopped. `databaseBytes` counts only without a
+    /// `survivor`.
+    List<Step> prepare(Optional<Address> survivor, long databaseBytes) {
+        var steps = new ArrayList<>(pods().map(PodLauncher::addHelperForRebuild).toList());
+        if (!steps.isEmpty()) {
+            var others = pods().map(Launcher::address).filter(host -> !survivor.equals(Optional.of(host)));
+            var check = new VolumeCheck.EnoughSpace(survivor, others.toList(), databaseBytes);
+            steps.add(VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 10));
+        }
+        return steps;
+    }
+
+    /// The pods of whose data the card can say nothing. A log that calls a volume empty may be old, so that counts too.
+    List<Address> unknownPods() {
+        return pods().filter(
+                        pod -> pod.host().data().isEmpty() && pod.identity().isEmpty())
+                .map(Launcher::address)
+                .toList();
+    }
+
+    /// A card has announced what a learner, or data from after a loss, lacks.
+    List<Step> verifySource(SurvivingMember chosen) {
+        var isAnnounced = chosen.isLearner(seen())
+                || chosen.isEmpty()
+                || chosen.copy()
+                        .filter(copy -> copy.timeline() == Copy.Timeline.CURRENT)
+                        .isPresent();
+        if (chosen.place().host().data().isPresent() || isAnnounced) {
+            return List.of();
+        }
+        var check = new VolumeCheck.UsableSource(chosen.address(), chosen.log().cluster(), expectedRevision(chosen));
+        return List.of(VerifySteps.waitUntil(ask, "Read the volume of " + chosen.address(), check, READ_SECONDS));
+    }
+
+    /// What the member has reported, or else the most that the bot has seen or could restore of its history.
+    private long expectedRevision(SurvivingMember chosen) {
+        var lineage = seen().lineage();
+        var known = Stream.concat(
+                        seen().before().stream().map(then -> Copy.of(then, lineage)),
+                        RestoreChoice.of(seen()).stream()
+                                .map(choice -> choice.best().toCopy(lineage)))
+                .filter(copy -> copy.cluster().equals(Optional.of(chosen.log().cluster())))
+                .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT);
+        return chosen.copy()
+                .map(Stream::of)
+                .orElse(known)
+                .mapToLong(copy -> copy.extent().revision())
+                .max()
+                .orElse(1);
+    }
+
+    /// Follows the hold of a pod beside a cluster that serves, and so comes before that cluster is stopped.
+    List<Step> verifyCovered(Launcher place) {
+        var check = new DataCheck.Covered(place.address());
+        return isUncompared(place, seen())
+                ? List.of(VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 30))
+                : List.of();
+    }
+
+    List<Step> verifyNothingNewer(Copy restored) {
+        var check = new VolumeCheck.NothingNewer(
+                unknownPods(), restored.cluster(), restored.extent().revision());
+        return check.hosts().isEmpty()
+                ? List.of()
+                : List.of(VerifySteps.waitUntil(ask, "Verify that no volume has newer data", check, READ_SECONDS));
+    }
+
+    List<Step> holdLostPods() {
+        return lostPods().map(PodLauncher::holdAsLost).toList();
+    }
+
+    /// For a recovery from a pod that is unread.
+    Remark describeSource(SurvivingMember chosen) {
+        var unread = "I read the volume of " + chosen.address() + " only after the approval. ";
+        if (chosen.log().cluster().equals(new ClusterId(0))) {
+            return Remark.of(
+                    Remark.Kind.WARNING,
+                    unread
+                            + "I have never seen this cluster serve, so this run halts once it has read the cluster's"
+                            + " id. Then say `abort`, and ask again.");
+        }
+        var revision = expectedRevision(chosen);
+        return Remark.of(
+                Remark.Kind.NOTE,
+                unread + "I halt before I move any data if that volume is empty or damaged, "
+                        + (revision > 1 ? "if it ends before revision " + revision + ", " : "")
+                        + "or if another volume has newer data.");
+    }
+
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
+        pods().limit(1).map(Launcher::remarks).forEach(remarks::addAll);
+        lostPods()
+                .forEach(pod -> remarks.add(
+                        Remark.Kind.AFTERWARDS,
+                        pod.address() + " stays held until its pod is deleted. To make it a member again, ask "
+                                + BotCommand.replace(pod.address()) + "."));
+        return remarks.build();
+    }
+
+    private Stream<PodLauncher> pods() {
+        return ObservedPod.all(seen()).filter(ObservedPod::canRunHelper).map(PodLauncher::new);
+    }
+
+    private Stream<PodLauncher> lostPods() {
+        return ObservedPod.all(seen())
+                .filter(pod -> !pod.canRunHelper() && pod.facts().liveUid().isPresent())
+                .map(PodLauncher::new);
+    }
+
+    private ClusterState seen() {
+        return cluster.seen();
+    }
+}
