@@ -4,7 +4,9 @@ import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.pod.EmptyStartCause;
@@ -14,6 +16,7 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,18 +149,18 @@ final class PodCausesTest {
     @Test
     void startsNoMemberBesideACrashingEmptyPodOnceNoPeerAnswers() {
         var cluster = new RecordedCluster("wiped");
-        assertThat(EmptyStartCause.findObjectionToStart(cluster.observe())).isEmpty();
+        assertThat(findObjectionToStart(cluster.observe())).isEmpty();
 
         cluster.etcd.silence(Silence.REFUSED, "etcd-0");
         cluster.etcd.silence(Silence.REFUSED, "etcd-2");
 
-        assertThat(EmptyStartCause.findObjectionToStart(cluster.observe()))
+        assertThat(findObjectionToStart(cluster.observe()))
                 .containsInstanceOf(StartVerdict.Unsafe.class);
     }
 
     @Test
     void startsNoMemberBesideASilentPodWhoseLogShowsNoElection() {
-        assertThat(EmptyStartCause.findObjectionToStart(silenceOlderPods().observe()))
+        assertThat(findObjectionToStart(silenceOlderPods().observe()))
                 .containsInstanceOf(StartVerdict.Unknown.class);
     }
 
@@ -330,4 +333,8 @@ final class PodCausesTest {
                                 "message",
                                 "0/4 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."));
     }
+
+private static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
+return EmptyStartCause.findObjectionToStart(StartRequest.toRejoin(seen.addresses().getFirst(), seen), seen);
+}
 }

@@ -71,7 +71,7 @@ record SnapshotRestorePlanner(
         if (servingCluster().isPresent()) {
             steps.addAll(sendSteps(newCluster, _ -> new Check.Anything()));
         }
-        steps.addAll(stopSteps());
+        steps.addAll(stopSteps(newCluster));
         places.forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         if (servingCluster().isEmpty()) {
             steps.addAll(sendSteps(newCluster, place -> new HostCheck.NoData(place.address(), place.dataDirectory())));
@@ -96,7 +96,7 @@ record SnapshotRestorePlanner(
                 steps);
     }
 
-    private List<Step> stopSteps() {
+    private List<Step> stopSteps(NewClusterSteps newCluster) {
         var all = cluster.usableHosts();
         var stopping = servingCluster()
                 .map(ServingClusterRestore::hostsInStopOrder)
@@ -107,7 +107,8 @@ record SnapshotRestorePlanner(
                 .filter(host -> host.unit().startsAtBoot())
                 .forEach(host -> steps.add(HostSteps.disableUnit(host, Risk.DISASTER)));
         for (var place : stopping) {
-            steps.add(place.stopForRebuild(new Check.Anything()));
+            var hasSnapshot = servingCluster().isPresent() && newCluster.places().contains(place);
+steps.add(hasSnapshot && place instanceof PodLauncher pod ? pod.stopWithSnapshot(newCluster.restoreAction(pod)) : place.stopForRebuild(new Check.Anything()));
             if (servingCluster().isPresent()) {
                 steps.addAll(volumes.verifyCovered(place));
             }

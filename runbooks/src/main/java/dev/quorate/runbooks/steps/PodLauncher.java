@@ -21,7 +21,6 @@ import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
-import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodCheck;
@@ -173,13 +172,16 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                 newStep(title, before, run, new PodCheck.Completed(target(), run.container()), RESTORE_SECONDS));
     }
 
-    public Undo discardSnapshot(Action.RestoreData restore) {
-        return new Undo.By(
-                "delete the snapshot that was sent to " + pod.name(),
-                List.of(new PodAction.DiscardSnapshot(target(), restore)),
-                new HostCheck.NothingAside(
-                        address(), dataDirectory(), restore.snapshotName().split("\\.", 2)[1]));
-    }
+public Undo discardSnapshot(Action.RestoreData restore) {
+return new Undo.By("delete the snapshot that was sent to " + pod.name(), List.of(new PodAction.DiscardSnapshot(target(), restore)), new PodCheck.Discarded(target(), restore.snapshotName()));
+}
+
+/// Like `stopForRebuild`, for a pod that has the snapshot already. Its next pod could not delete that.
+public Step stopWithSnapshot(Action.RestoreData restore) {
+return stopForRebuild(new Check.Anything()).withUndo(new Undo.By(
+"delete the snapshot and the held pod " + pod.name() + ", so that etcd starts again, if that is safe",
+List.of(new PodAction.DiscardSnapshot(target(), restore), new PodAction.ReleasePod(target())), new PodCheck.Released(target())));
+}
 
     /// The new pod has no helper, so nothing could take this start back.
     public Step startRestored(Url peerUrl, HostView.WalIdentity log, Check serves) {
