@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
@@ -167,10 +168,11 @@ final class VolumeRebuildTest {
         var shell = shell();
         var discard = discard(restore("sent.db", "anew"));
         var input = new ScriptRequests();
+        ContainerShell impatient = (command, in, out, _) -> shell.run(command, in, out, Duration.ofSeconds(1));
         var earlier = List.of("sh", "-c", "exec 9< $0; echo; read -r _", path);
         shell.run(earlier, input::writeTo, stdout -> {
             assertThat(stdout.read()).isNotNegative();
-            assertThat(scripts.change(shell, discard, Duration.ofSeconds(1))).isNotInstanceOf(CallOutcome.Done.class);
+            assertThat(scripts.change(impatient, discard, DEADLINE)).isNotInstanceOf(CallOutcome.Done.class);
             input.end();
         }, DEADLINE);
         assertThat(data.resolve("sent.db")).exists();

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.core.redaction.LineRedactor;
@@ -17,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Follows the log of the etcd that a step is about to start, by polling. `unit` is the prefix of an ephemeral
+/// Follows the log of what a step is about to start, by polling. `unit` is the prefix of an ephemeral
 /// container, or the name of etcd's own, which is followed once a pod that is not held has taken the held one's place.
 final class PodLogFollower implements JournalTail {
     private static final Duration POLL_PAUSE = Duration.ofMillis(250);
@@ -37,6 +38,9 @@ final class PodLogFollower implements JournalTail {
     /// Kubernetes takes `sinceTime` in whole seconds, so each answer repeats the end of the last one.
     private Set<String> lastAnswer = Set.of();
 
+    private final Set<String> failedStarts = new HashSet<>();
+    private boolean isTool;
+
     private PodLogFollower(KubernetesReader api, String podPath, String unit, Redactor redaction) {
         this.api = api;
         this.podPath = podPath;
@@ -53,8 +57,14 @@ final class PodLogFollower implements JournalTail {
     }
 
     /// Skips what has been logged so far by reading it, because the node's clock may differ from ours.
+    /// A tool runs only once, so all of its log belongs to the step, even if it has failed while the bot was down.
     private synchronized void skipAndDeliverTo(Consumer<String> receiver) {
         poll();
+        if (isTool) {
+            since = Optional.empty();
+            lastAnswer = Set.of();
+            failedStarts.clear();
+        }
         lines = receiver;
     }
 
@@ -85,8 +95,12 @@ final class PodLogFollower implements JournalTail {
     /// Returns false if Kubernetes did not hand out the log, as for a container that has not started yet.
     private synchronized boolean poll() {
         try {
-            var container = findContainer(api.get(podPath, POLL_DEADLINE));
+            var pod = api.get(podPath, POLL_DEADLINE);
+            var container = findContainer(pod);
             if (container.isPresent()) {
+                var status = Fields.findItem(pod.at("/status/ephemeralContainerStatuses"), "name", container.get());
+                isTool = status.isObject() && !unit.startsWith(PodRepairFacts.JOIN_PREFIX);
+                reportFailedStart(container.get(), status.at("/state/terminated"));
                 var from = since.map(at -> "&sinceTime=" + at.truncatedTo(ChronoUnit.SECONDS))
                         .orElse("");
                 accept(api.getText(
@@ -97,6 +111,14 @@ final class PodLogFollower implements JournalTail {
             return true;
         } catch (KubernetesException _) {
             return false;
+        }
+    }
+
+    /// A container whose program is not in the image has no log. The runtime's message is in its status.
+    private void reportFailedStart(String container, JsonNode exit) {
+        var message = Fields.text(exit.path("message"));
+        if (exit.path("exitCode").asInt() != 0 && !message.isBlank() && closed.getCount() > 0 && failedStarts.add(container)) {
+            message.lines().forEach(line -> lines.accept(redaction.redactNext("Error: " + line)));
         }
     }
 

@@ -57,6 +57,18 @@ final class PodLogFollowerTest {
         assertThat(lines).isEmpty();
     }
 
+    @Test
+    void a_tool_that_has_failed_before_anybody_followed_it_says_why() {
+        api.put("pods/etcd-1", "{spec:{ephemeralContainers:[{name:'restore-1'}]}, status:{ephemeralContainerStatuses:"
+                + "[{name:'restore-1', state:{terminated:{exitCode:128, message:'etcdutl: not found'}}}]}}");
+        putLog("restore-1", "", FIRST);
+        putLog("restore-1", SINCE, FIRST);
+        try (var tail = follow("restore-1")) {
+            assertThat(tail.catchUp()).isTrue();
+            assertThat(lines).containsExactly("Error: etcdutl: not found", "first");
+        }
+    }
+
     private JournalTail follow(String unit) {
         return api.hosts().followJournal(new Address("etcd-1.peers"), unit, lines::add);
     }

@@ -166,7 +166,7 @@ final class ChannelSocket implements AutoCloseable {
         requireOpen();
         var mask = randomBytes(4);
         for (var at = 0; at < content.length; at++) {
-            content[at] ^= mask[at % mask.length];
+            content[at] ^= mask[at & 3];
         }
         out.writeByte(FINAL | kind);
         if (content.length <= MAX_SHORT_LENGTH) {
