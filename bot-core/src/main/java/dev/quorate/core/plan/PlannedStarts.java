@@ -144,7 +144,11 @@ public record PlannedStarts(Plan plan) {
                     .filter(step -> step.effects().runsUnit())
                     .forEach(step -> step.effects().host().ifPresent(hosts::remove));
         }
-        return hosts;
+        if (kind == Kind.RESTORED) {
+// The pods that join a restored one keep their old data until then.
+plan.fingerprint().hosts().stream().filter(host -> plan.podOn(host).isPresent() && !plan.founders().contains(host)).forEach(hosts::add);
+}
+return hosts;
     }
 
     private static Optional<String> findDataCopy(List<Step> done, Address host) {
