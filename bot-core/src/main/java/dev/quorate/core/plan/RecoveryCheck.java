@@ -155,7 +155,7 @@ public sealed interface RecoveryCheck extends Check {
 
         /// Kubernetes does not tell when etcd is ready, so one that keeps running is taken to be.
         private Verdict checkPod(ClusterState seen, PodFacts pod) {
-            if (!seen.isUnresponsiveAt(host)) {
+            if (seen.isServingAt(host)) {
                 return Verdict.holds(host + " answers");
             }
             var earlier = seen.at().minus(Duration.ofMinutes(1));
