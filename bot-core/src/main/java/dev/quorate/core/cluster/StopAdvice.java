@@ -31,6 +31,10 @@ public record StopAdvice(Address host, ClusterState seen) {
 
     /// Returns work by hand that needs a stopped etcd, after the stop if that is still to come.
     public List<Cure> before(String why, String work, List<String> lines) {
+        var inPod = inHelper(lines);
+        if (inPod.isPresent()) {
+            return List.of(new Cure.ByHand((why + " Keep the pod held, and " + work.replaceFirst("\\.$", ":")).strip(), inPod.get()));
+        }
         var stop = unlessStopped((why + " First stop etcd on " + host + ".").strip());
         return stop.isEmpty()
                 ? List.of(new Cure.ByHand((why + " On " + host + ", " + work).strip(), lines))
@@ -39,21 +43,20 @@ public record StopAdvice(Address host, ClusterState seen) {
                         new Cure.ByHand("Wait until etcd has stopped. On " + host + ", " + work, lines));
     }
 
+    /// Returns these lines as commands of kubectl, if the host is a pod with a helper.
+    public Optional<List<String>> inHelper(List<String> lines) {
+        return seen.pod(host).flatMap(pod -> pod.repair().containers().reversed().stream()
+                .filter(one -> one.isRunning() && one.name().startsWith(PodRepairFacts.HELPER_PREFIX))
+                .findFirst()
+                .map(helper -> pod.set().kubectl("exec " + pod.name() + " -c " + helper.name() + " -- ")))
+                .map(exec -> lines.stream().flatMap(line -> Stream.of(line.split("; ", -1))).map(exec::concat).toList());
+    }
+
     /// Returns the move of a member's data by hand. That data may be all that keeps etcd from starting, so a stopped
     /// etcd is locked first too.
     public List<Cure> beforeMovingData(String why, String move) {
         var work = "move that data aside. This deletes nothing.";
-        var inPod = seen.pod(host)
-                .flatMap(pod -> pod.repair().containers().reversed().stream()
-                        .filter(one -> one.isRunning() && one.name().startsWith(PodRepairFacts.HELPER_PREFIX))
-                        .findFirst()
-                        .map(helper ->
-                                pod.set().kubectl("exec " + pod.name() + " -c " + helper.name() + " -- " + move)));
-        if (inPod.isPresent()) {
-            return List.of(new Cure.ByHand(
-                    (why + " Keep the pod held, and move that data aside. This deletes nothing:").strip(),
-                    inPod.get()));
-        }
+        
         var needsLock = seen.unit(host)
                 .filter(unit -> unit.stopped() && !unit.isStartLocked() && !unit.masked())
                 .isPresent();

@@ -22,8 +22,10 @@ import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
+import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -90,6 +92,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     + "If the data is in another directory, do not restore. Keep etcd stopped on that host, correct its"
                     + " data-dir, and ask `diagnose` again.\n"
                     + "Otherwise, restore";
+
+    private static final String NO_VOLUME_LEFT =
+            "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\nOtherwise, restore";
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
@@ -245,6 +250,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
     private Finding addRebuildCures(Finding finding, List<Address> away) {
+        if (isInPods()) {
+            var absent = new AbsentPodCures(seen);
+            return finding.curedBy(absent.adviseBringBackOrElse(adviseRebuild(absent.pods().isEmpty())));
+        }
         var cures = adviseRebuild(away.isEmpty());
         if (away.isEmpty()) {
             return finding.curedBy(cures);
@@ -255,7 +264,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         return finding.curedBy(new Cure.Choice(question, adviseBringBack(away), cures));
     }
 
-    private List<Cure> adviseBringBack(List<Address> away) {
+    private boolean isInPods() {
+ return ObservedPod.all(seen).findAny().isPresent();
+}
+
+private List<Cure> adviseBringBack(List<Address> away) {
         var silent = away.stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
@@ -282,10 +295,14 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 ? founders
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
-        var survivor = source.rankSurvivors().stream()
-                .filter(isUnfit.negate())
-                .findFirst()
-                .or(() -> source.unreadPods().stream().findFirst());
+        var survivor = source.bestSurvivor(isUnfit.negate());
+        var unread = source.unreadPods();
+        if (survivor.filter(unread::contains).isPresent()) {
+            return List.of(RebuildSource.offer(
+                    "Rebuild the cluster from " + survivor.get() + ", whose volume may still have the data. The recovery"
+                            + " reads all volumes first, and halts if another has more.",
+                    source.recoverCommand(survivor.get())));
+        }
         var reach = source.findBetterRestore(survivor);
         if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
@@ -299,7 +316,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     : ", which has the newest intact data that I could read. Writes that never reached "
                             + survivor.get();
             var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost.";
-            var recovery = offerRebuild(words, source.recoverCommand(survivor.get()));
+            var recovery = RebuildSource.offer(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(StopAdvice.stopsFirst(inTheWay), Stream.of(recovery))
                     .toList();
             var best = Copy.on(survivor.get(), seen);
@@ -310,8 +327,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
 
-        var restore = reach.<Cure>map(one -> offerRebuild(
-                        (survivor.isEmpty() ? SEARCH_OR_RESTORE : "Restore")
+        var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
+var restore = reach.<Cure>map(one -> RebuildSource.offer(
+                        (survivor.isEmpty() ? searchOrRestore : "Restore")
                                 + (one.usesLog()
                                         ? " from my change log, up to " + one.describe()
                                         : " the snapshot taken at "
@@ -320,7 +338,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                 + " on the hosts as a backup.",
                         source.restoreCommand(one)))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
-                        + SEARCH_OR_RESTORE + " one of your own backups with `etcdutl snapshot restore`."));
+                        + searchOrRestore + " one of your own backups" + (isInPods() ? ". Copy it into the directory snapshots/" + seen.name() + "/ among my own files, and ask `diagnose` again." : " with `etcdutl snapshot restore`.")));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -351,7 +369,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// Each side has writes that the other lacks, so people choose.
     private List<Cure> adviseAcrossBreak(Address original, boolean mayAsk) {
         var source = new RebuildSource(seen);
-        var recovery = offerRebuild(
+        var recovery = RebuildSource.offer(
                 "Rebuild the cluster from " + original
                         + ", which has the data from before the loss. What clients have written since the loss will"
                         + " not be in the cluster, but is kept in a backup on the hosts.",
@@ -365,7 +383,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var moves = source.rankSurvivors().stream()
                 .filter(host -> isOn(Copy.Timeline.LOST, host))
                 .flatMap(host -> adviseMove(host, "", "before-loss").stream());
-        var other = offerRebuild(
+        var other = RebuildSource.offer(
                 "Then rebuild the cluster from " + later.get() + ". It will lack the data that was lost.",
                 source.recoverCommand(later.get()));
         return List.of(new Cure.Choice(
@@ -390,14 +408,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
     }
 
-    private static Cure offerRebuild(String words, BotCommand command) {
-        var leftOut = command.clause().isEmpty()
-                ? ""
-                : " The rebuilt cluster will not include "
-                        + Amounts.list(List.of(command.clause().split(",", -1)))
-                        + ". That is what `lost` in the command means.";
-        return new Cure.Command(words + leftOut, command);
-    }
+    
 
     private boolean hasDamagedData(Address host) {
         return found.stream().anyMatch(one -> one.isOn(host) && DamagedDataCause.barsRecovery(one));

@@ -10,13 +10,16 @@ final class PodInstructions {
 
     private static final Pattern CHOICE = Pattern.compile("(?s)([^.?\\n]*)\\?.*?If so: (.*)If not: (.*)");
 
-    /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
+    /// The simulated volumes are local.
+ private static final Pattern IF_NOT_LOCAL = Pattern.compile("(?s)the volume is not local.*?echo Done \\)");
+
+/// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
     private static final Pattern ANY =
             Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start)"
                     + " members? |restart members|free space|(?:recover|restore) cluster from |accept data loss"
  + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
                     + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
-                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout|set image|exec) [^`\\n]*)"
+                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout|exec) [^`\\n]*)"
                     + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
 
     private PodInstructions() {}
@@ -32,7 +35,7 @@ final class PodInstructions {
                 ? answer.substring(0, choice.start())
                         + choice.group(isTrue(choice.group(1), areNodesComingBack) ? 2 : 3)
                 : answer;
-        var found = ANY.matcher(text);
+        var found = ANY.matcher(IF_NOT_LOCAL.matcher(text).replaceAll(""));
         var all = new ArrayList<Instruction>();
         while ((all.isEmpty() || !(all.getLast() instanceof Instruction.Type)) && found.find()) {
             all.add(read(found));

@@ -11,6 +11,7 @@ import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
+import java.util.List;
 import java.util.Optional;
 
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
@@ -93,7 +94,11 @@ public record DataLossCures(ObservedHost host) {
                                         + ". Copy it on " + host.address()
                                         + " first. You can restore that copy with `etcdutl snapshot restore"
                                         + " --skip-hash-check`.",
-                                "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged")));
+                                toCommands("cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged"))));
+    }
+
+    private List<String> toCommands(String line) {
+        return new StopAdvice(host.address(), host.seen()).inHelper(List.of(line)).orElse(List.of(line));
     }
 
     private Cure adviseStop(String words) {

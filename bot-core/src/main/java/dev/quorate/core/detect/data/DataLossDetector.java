@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.detect.pod.AbsentPodCures;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -60,6 +62,10 @@ public final class DataLossDetector implements Detector {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(new LostDataFinding(copies, then).build()));
+            if (copies.lost().isEmpty()) {
+                ObservedPod.all(seen).filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())
+                    .forEach(pod -> found.add(forgottenPodFinding(pod, seen)));
+            }
             for (var view : seen.hosts()) {
                 var host = view.address();
                 if (seen.holdsOutdatedLog(host) && clear.members().stream().anyMatch(member -> member.isAt(host))) {
@@ -78,6 +84,14 @@ public final class DataLossDetector implements Detector {
         return found;
     }
 
+    private static Finding forgottenPodFinding(ObservedPod pod, ClusterState seen) {
+        var host = pod.host().address();
+        return DATA_AHEAD.on(host, pod.name() + " may have data that the cluster lacks.")
+                .shownBy(pod.host().evidence("The member list has it as never started, but its pod is older than every etcd that serves."))
+                .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any member.")
+                .curedBy(new AbsentPodCures(seen).adviseBringBackOrElse(List.of(new RebuildSource(seen).offerUnread(host))));
+    }
+
     private static Finding hostAheadFinding(Copies copies, Address host) {
         var finding = DATA_AHEAD
                 .on(host, host + " has data that the cluster lacks.")
@@ -90,7 +104,14 @@ public final class DataLossDetector implements Detector {
                         .curedBy(adviseSetAside(host, copies))
                 : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
                                 + ", and do not replace or remove any member.")
-                        .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
+                        .curedBy(adviseRecovery(host, copies.seen()));
+    }
+
+    private static List<Cure> adviseRecovery(Address host, ClusterState seen) {
+        var absent = new AbsentPodCures(seen);
+        return absent.pods().isEmpty()
+                ? List.of(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)))
+                : absent.adviseBringBackOrElse(List.of(RebuildSource.offer("Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
     }
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {

@@ -11,6 +11,8 @@ import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.pod.AbsentPodCures;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -34,7 +36,7 @@ record LostDataFinding(Copies copies, Sighting then) {
                 ? ""
                 : " I report this loss until the data is recovered or restored, or until " + BotCommand.ACCEPT_DATA_LOSS
                         + " is approved.";
-        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(adviseRecovery());
+        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(askForAbsentPods(adviseRecovery()));
     }
 
     private String summarize() {
@@ -89,7 +91,8 @@ record LostDataFinding(Copies copies, Sighting then) {
                 .map(snapshot -> RestoreReach.of(snapshot, seen()))
                 .map(reach -> reach.usesLog() ? "my change log" : "the snapshot " + describe(reach.snapshot()))
                 .distinct();
-        var kept = Stream.concat(snapshots, new KeptCopies(seen()).setAside().stream())
+        var volumes = ObservedPod.all(seen()).filter(ObservedPod::mayHaveUnreadData).map(pod -> "the volume of " + pod.name());
+        var kept = Stream.of(volumes, snapshots, new KeptCopies(seen()).setAside().stream()).flatMap(places -> places)
                 .toList();
         if (!kept.isEmpty()) {
             return "To find the missing data, look at " + String.join(", ", kept) + ".";
@@ -119,16 +122,17 @@ record LostDataFinding(Copies copies, Sighting then) {
                 : ahead;
     }
 
+    private List<Cure> askForAbsentPods(List<Cure> cures) {
+        return cures.isEmpty() ? cures : new AbsentPodCures(seen()).adviseBringBackOrElse(cures);
+    }
+
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private List<Cure> adviseRecovery() {
         var seen = seen();
         var source = new RebuildSource(seen);
         var unread = source.unreadPods();
         if (!unread.isEmpty() && copies.unique().isEmpty()) {
-            return List.of(new Cure.Command(
-                    "I have not read the volume of " + unread.getFirst() + ", which may still have the lost writes."
-                            + " A recovery reads it first, and stops the cluster only if it has them.",
-                    source.recoverCommand(unread.getFirst())));
+            return List.of(source.offerUnread(unread.getFirst()));
         }
         // Revisions do not rank the data of several losses.
         var furthest = findSnapshotsAhead().stream()
@@ -143,7 +147,7 @@ record LostDataFinding(Copies copies, Sighting then) {
         var away = seen.voterHosts().stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
-        var usual = furthest.map(this::adviseRestore).or(() -> adviseAccepting(away.isEmpty())).stream()
+        var usual = furthest.map(this::adviseRestore).or(() -> adviseAccepting(away.isEmpty() && new AbsentPodCures(seen).pods().isEmpty())).stream()
                 .toList();
         var best = furthest.map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.pod.ObservedPod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,8 @@ public final class RebootstrappedCluster {
     /// members, and founders that began again with empty disks list the others so, whatever data those have.
     public static boolean isUnstartedFounder(Member member, ClusterState seen) {
         return (member.voter() && seen.lineage().heldDown().contains(member.address()))
-                || (Lineage.isFounder(member.id(), seen)
+                || ObservedPod.at(member.address(), seen).filter(pod -> pod.isLeftOutOfLoss() || seen.lineage().continuity().openBreak().isPresent()).isPresent()
+|| (Lineage.isFounder(member.id(), seen)
                         && (AbsentHostCures.isUnreachable(member.address(), seen) || isFoundedAgain(seen)));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -9,9 +10,13 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.finding.Cure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Chooses what a cluster without quorum is rebuilt from: the furthest data on a host, or a snapshot that has more.
@@ -20,14 +25,15 @@ public record RebuildSource(ClusterState seen) {
     public List<Address> absentHosts() {
         return seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> AbsentHostCures.isUnreachable(host, seen) || isEtcdUninstalled(host))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen) || isEtcdUninstalled(host) || ObservedPod.at(host, seen).filter(ObservedPod::isStranded).isPresent())
                 .toList();
     }
 
     /// The hosts that a recovery or a restore must be told to leave out.
     private List<Address> unreachableHosts() {
-        return absentHosts().stream()
-                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
+        return Stream.concat(
+                absentHosts().stream().filter(host -> AbsentHostCures.isUnreachable(host, seen)),
+                new AbsentPodCures(seen).pods().stream().map(pod -> pod.host().address()))
                 .toList();
     }
 
@@ -42,7 +48,17 @@ public record RebuildSource(ClusterState seen) {
     /// Returns the host with the furthest data. A recovery is refused while any host has more, also one whose log is
     /// damaged. Data that could not be read comes last, and among equals a voter comes first.
     public Optional<Address> bestSurvivor() {
-        return rankSurvivors().stream().findFirst();
+        return bestSurvivor(_ -> true);
+    }
+
+    /// An unread pod comes first if the best known copy lacks writes. Otherwise the recovery compares the two.
+    public Optional<Address> bestSurvivor(Predicate<Address> isFit) {
+        var known = rankSurvivors().stream().filter(isFit).findFirst();
+        var isAfterLoss = known.flatMap(host -> ObservedPod.at(host, seen)).filter(ObservedPod::hasServedSinceLoss).isPresent();
+        return unreadPods().stream()
+                .filter(_ -> known.isEmpty() || isAfterLoss || findBetterRestore(known).isPresent())
+                .findFirst()
+                .or(() -> known);
     }
 
     /// The furthest first.
@@ -55,12 +71,19 @@ public record RebuildSource(ClusterState seen) {
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen));
     }
 
-    /// The pods whose volumes may hold a better copy than any that is known. Only a recovery can read them.
+    /// The pods whose volumes may hold a better copy than any that is known. Only a recovery can read them. Those that
+    /// cannot run are left to [AbsentPodCures].
     public List<Address> unreadPods() {
         return ObservedPod.all(seen)
-                .filter(ObservedPod::mayHaveUnreadData)
+                .filter(pod -> pod.canRunHelper() && (pod.mayHaveUnreadData() || answersApart(pod)))
+                .sorted(Comparator.comparing(ObservedPod::hasServedSinceLoss).thenComparing(pod -> !pod.host().isMember()))
                 .map(pod -> pod.host().address())
                 .toList();
+    }
+
+    /// A survivor may answer, and ignore a leader that lacks its writes.
+    private boolean answersApart(ObservedPod pod) {
+        return pod.isLeftOutOfLoss() && pod.host().data().isEmpty() && mayHaveData(pod.host().address());
     }
 
     private boolean mayHaveData(Address host) {
@@ -91,5 +114,21 @@ public record RebuildSource(ClusterState seen) {
 
     public BotCommand restoreCommand(RestoreReach reach) {
         return reach.command().losing(unreachableHosts());
+    }
+
+    /// Offers a recovery or a restore, and says whom it leaves out.
+    public static Cure offer(String words, BotCommand command) {
+        var leftOut = command.clause().isEmpty()
+                ? ""
+                : " The rebuilt cluster will not include "
+                        + Amounts.list(List.of(command.clause().split(",", -1)))
+                        + ". That is what `lost` in the command means.";
+        return new Cure.Command(words + leftOut, command);
+    }
+
+    /// Offers a recovery from a pod beside a cluster that serves.
+    Cure offerUnread(Address pod) {
+        return offer("I have not read the volume of " + pod + ", which may still have the lost writes."
+                + " A recovery reads it first, and stops the cluster only if it has them.", recoverCommand(pod));
     }
 }

@@ -28,9 +28,9 @@ public record SetAsideData(ClusterState seen) {
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
         for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
-            var unit = seen.unit(aside.host()).orElse(null);
-            if (unit != null && !unit.masked()) {
-                return adviseRecovery(aside, unit);
+            var focus = findFocus(aside.host(), seen);
+            if (focus.isPresent() && seen.unit(aside.host()).filter(HostView.UnitFacts::masked).isEmpty()) {
+                return adviseRecovery(aside, focus.get());
             }
         }
         return usual;
@@ -38,16 +38,16 @@ public record SetAsideData(ClusterState seen) {
 
     /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
     public static List<Cure> adviseMove(String why, Address host, ClusterState seen, String label) {
-        return seen.unit(host)
-                .flatMap(unit ->
-                        seen.data(host).map(data -> hostFocus(host, unit, data).moveAside(label)))
+        return findFocus(host, seen).map(focus -> focus.moveAside(label))
                 .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
                 .orElse(List.of());
     }
 
     /// Returns what has the commands that set a member's data aside, and that put it back.
-    private static HostFocus hostFocus(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
-        return new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse(""));
+    private static Optional<HostFocus> findFocus(Address host, ClusterState seen) {
+        return seen.data(host).flatMap(data -> seen.unit(host)
+                .map(unit -> new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse("")))
+                .or(() -> seen.pod(host).map(pod -> new HostFocus(host, pod.name(), data.path(), pod.template().walDirectory()))));
     }
 
     /// The directories that could be offered.
@@ -65,10 +65,10 @@ public record SetAsideData(ClusterState seen) {
                         .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
     }
 
-    private List<Cure> adviseRecovery(AsideCopy aside, HostView.UnitFacts unit) {
+    private List<Cure> adviseRecovery(AsideCopy aside, HostFocus focus) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
-        var focus = hostFocus(host, unit, data);
+        
         var lines = new ArrayList<String>();
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));

@@ -39,7 +39,7 @@ public final class DownPodDetector implements Detector {
     }
 
     /// A pod that was scaled away after its member had left is no fault.
-    private static boolean isMeantToRun(ObservedPod pod) {
+    static boolean isMeantToRun(ObservedPod pod) {
         return pod.host().isMember()
                 || pod.facts().status().isPresent()
                 || pod.facts().ordinal() < pod.set().endOrdinal();

@@ -33,10 +33,20 @@ final class LostNodeCause implements PodCause {
                         .curedBy(advise(pod, node)));
     }
 
-    /// A forced deletion does not stop a node that is only cut off, and two etcds must never share a member's data.
     private static Cure advise(ObservedPod pod, String node) {
-        var back = new Cure.ByHand("Check the power, the network and the kubelet of " + node + ".");
-        var move = new KubectlScript(pod)
+        return new Cure.Choice(
+                "Can " + node + " be brought back online?",
+                List.of(adviseCheck(node)),
+                List.of(new PodRepairs(pod).adviseNewVolume().orElseGet(() -> adviseMove(pod, node))));
+    }
+
+    static Cure adviseCheck(String node) {
+        return new Cure.ByHand("Check the power, the network and the kubelet of " + node + ".");
+    }
+
+    /// A forced deletion does not stop a node that is only cut off, and two etcds must never share a member's data.
+    static Cure adviseMove(ObservedPod pod, String node) {
+        return new KubectlScript(pod)
                 .add(
                         "q_kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
                                 + " --overwrite",
@@ -45,9 +55,5 @@ final class LostNodeCause implements PodCause {
                         + " service, which frees the volumes of all its pods, and delete " + pod.name()
                         + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"
                         + " the pod. If the node ever returns, remove that taint.");
-        return new Cure.Choice(
-                "Can " + node + " be brought back online?",
-                List.of(back),
-                List.of(new PodRepairs(pod).adviseNewVolume().orElse(move)));
     }
 }

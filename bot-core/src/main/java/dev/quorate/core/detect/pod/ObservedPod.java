@@ -3,7 +3,9 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
@@ -15,6 +17,7 @@ import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -179,6 +182,41 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 && DownPodDetector.findCause(this)
                         .filter(DamagedDataCause::barsRecovery)
                         .isEmpty();
+    }
+
+    /// Whether the cluster has lost data, and this pod has taken part in it since, without that data.
+    public boolean hasServedSinceLoss() {
+        return Copy.on(host.address(), seen())
+                .map(copy -> copy.timeline() == Copy.Timeline.CURRENT)
+                .or(() -> seen().lineage().continuity().openBreak().map(this::hasServedSince))
+                .orElse(false);
+    }
+
+    /// While no member answers, its id is unknown, and only its log tells.
+    private boolean hasServedSince(HistoryBreak loss) {
+        return seen().lastMemberList().stream()
+                .filter(member -> member.isAt(host.address()))
+                .findFirst()
+                .map(member -> loss.servedBy().contains(member.id()) && !loss.holders().contains(member.id()))
+                .orElseGet(() -> host.logLines().stream()
+                        .anyMatch(line -> line.at().isAfter(loss.lost().at()) && StartLog.READY_LINE.matches(line)));
+    }
+
+    /// Whether the others serve without it, and lack writes. It may then be down only because it still has them.
+    public boolean isLeftOutOfLoss() {
+        return !host.isUp() && !hasServedSinceLoss()
+                && host.quorum().filter(clear -> new Copies(seen(), clear).lost().isPresent() || seemsForgotten()).isPresent();
+    }
+
+    /// Whether the cluster lists its member as never started, though the pod ran long before any etcd that serves. That
+    /// shows a cluster which was founded anew, also to a bot that never saw the old one.
+    private boolean seemsForgotten() {
+        var created = facts.status().map(PodFacts.Status::created).orElse(seen().at());
+        return hasRun()
+                && host.data().isEmpty()
+                && host.findUnstartedMember().filter(Member::voter).isPresent()
+                && all(seen()).filter(other -> other.host.isUp()).allMatch(other -> other.hasStatus(status ->
+                        status.state() instanceof PodFacts.Running(var since) && since.isAfter(created.plus(RECENT))));
     }
 
     /// Whether its etcd is down, and has shown that it found no data.

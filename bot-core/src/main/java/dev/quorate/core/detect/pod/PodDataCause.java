@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -17,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The volume of a pod is full or empty, or its data is damaged or no member's. Only etcd's log tells, because the
-/// volume is not read. Most codes are those of the same faults on a host.
+/// The volume of a pod is full or empty, or its data is damaged or no member's. Only etcd's log tells, unless
+/// a plan has left the pod held with its helper. Most codes are those of the same faults on a host.
 final class PodDataCause implements PodCause {
     private static final Code REPAIR_UNFINISHED = new Code(
             "pod-repair-unfinished",
@@ -42,14 +43,18 @@ final class PodDataCause implements PodCause {
                 .or(() -> Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnfinished));
     }
 
+    /// The log of a held pod is older than whatever a plan has put on its volume since.
     private static Optional<Finding> detectDataFault(ObservedPod pod) {
+        var hasKeys = pod.host().data().flatMap(data -> Copy.of(data, pod.seen().lineage())).filter(copy -> !copy.isEmpty()).isPresent();
         return detectFullVolume(pod)
-                .or(() -> detectRemoved(pod))
-                .or(() -> detectEmpty(pod))
-                .or(() -> EmptyStartCause.detect(pod))
+                .or(() -> hasKeys ? Optional.empty() : detectInLog(pod))
                 .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
                         .flatMap(cause -> cause.detect(pod.host()).stream())
                         .findFirst());
+    }
+
+    private static Optional<Finding> detectInLog(ObservedPod pod) {
+        return detectRemoved(pod).or(() -> detectEmpty(pod)).or(() -> EmptyStartCause.detect(pod));
     }
 
     /// etcd says so only if it has found no write-ahead log.
@@ -78,7 +83,7 @@ final class PodDataCause implements PodCause {
         if (logged.isEmpty() && !(isUnlisted && pod.lastExit().isPresent())) {
             return Optional.empty();
         }
-        if (host.member().filter(member -> member.voter() && member.started()).isPresent()) {
+        if (host.member().filter(member -> member.voter() && member.started()).isPresent() && !pod.isLeftOutOfLoss()) {
             // On an empty volume, etcd takes the id of a founder, which an earlier replacement has removed.
             return Optional.of(new DataLossCures(host)
                     .addCures(pod.toFinding(
@@ -120,9 +125,8 @@ final class PodDataCause implements PodCause {
                         REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
-        if (host.quorum().isEmpty() && isBeingRebuilt(pod)) {
-            return finding.curedBy(new Cure.ByHand("Delete no held pod, because pods without data could start an empty"
-                    + " cluster. Ask again for the recovery or the restore that you had begun."));
+        if (pod.isLeftOutOfLoss() || (host.quorum().isEmpty() && isBeingRebuilt(pod))) {
+            return finding.meaning(finding.meaning() + " Delete no held pod, because pods that lack data could overrule one that has it.");
         }
         if (host.quorum().isEmpty()) {
             return finding.curedBy(new Cure.Choice(
@@ -143,6 +147,7 @@ final class PodDataCause implements PodCause {
         var unexplained =
                 held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
         return held.size() >= pod.set().replicas()
+ || pod.seen().lineage().continuity().openBreak().isPresent()
                 || 2 * unexplained > pod.set().replicas();
     }
 

@@ -1,0 +1,163 @@
+package dev.quorate.runbooks.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.rehearsal.SimulatedStatefulSet;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.runbooks.stage.PodBot;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// No advice passes over a volume that the bot has not read.
+class UnreadVolumeAdviceTest {
+    private static final String RECOVER = "recover cluster from etcd-0";
+    private static final String RESTORE = "restore cluster from";
+
+    private final PodBot bot = new PodBot(3);
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    @Test
+    void a_survivor_that_a_probe_has_killed_is_the_source_and_is_not_called_slow() throws InterruptedException {
+        saveAndWrite();
+        foundEmptyCluster();
+        bot.clock.advance(Duration.ofMinutes(6));
+
+        assertThat(diagnose()).contains("look at the volume of etcd-0", "for its startup probe")
+                .doesNotContain("Give the probe", "remove member", "replace member", RESTORE);
+        assertThat(nextStep()).contains(RECOVER);
+    }
+
+    @Test
+    void the_incident_offers_that_recovery() throws InterruptedException {
+        var onCall = Map.of(new ClusterName("prod-eu"), Set.of("etcd-oncall"));
+        bot.configuration.watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL));
+        bot.dieAndReturn();
+        saveAndWrite();
+        watch();
+        foundEmptyCluster();
+        watch();
+
+        var buttons = bot.told("console").stream()
+                .flatMap(told -> told.notice() instanceof Notice.Incident incident ? incident.report().buttons().stream() : Stream.empty());
+        assertThat(buttons).anyMatch(text -> text.startsWith(RECOVER)).noneMatch(text -> text.matches("(restore|replace|remove|accept) .*"));
+    }
+
+    @Test
+    void a_bot_that_never_saw_the_old_cluster_suspects_the_loss() throws InterruptedException {
+        foundEmptyCluster();
+
+        assertThat(diagnose()).contains("etcd-0 may have data that the cluster lacks").doesNotContain("remove member");
+        assertThat(nextStep()).contains(RECOVER);
+    }
+
+    @Test
+    void a_member_that_was_added_by_hand_is_no_sign_of_a_loss() throws InterruptedException {
+        bot.pods.removeMember(0);
+        bot.cluster.addExternally(new Url("http", SimulatedStatefulSet.addressOf(0).value(), 2380));
+        bot.waitAWhile();
+
+        assertThat(diagnose()).contains("has never started").doesNotContain("cluster lacks", RECOVER);
+    }
+
+    @Test
+    void a_survivor_on_a_lost_node_is_asked_for_before_a_restore() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.loseNode(0);
+        wipe(1, 2);
+
+        assertThat(nextStep()).containsSubsequence("Can etcd-0 get its volume back", "If so:", "Hold etcd-1", "Hold etcd-2", "kubelet of node-0-1", "If not:", RESTORE, "lost etcd-0");
+    }
+
+    @Test
+    void without_a_quorum_a_lost_node_is_asked_for_before_a_recovery() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.loseNode(2);
+        wipe(1);
+
+        assertThat(nextStep()).containsSubsequence("Can etcd-2 get its volume back", "Hold etcd-1", "If not:", RECOVER + " lost etcd-2");
+    }
+
+    @Test
+    void pods_that_have_served_since_the_loss_are_no_source_once_they_are_held() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.loseNode(2);
+        wipe(0, 1);
+        diagnose();
+        bot.pods.hold(0);
+        bot.pods.hold(1);
+        bot.waitAWhile();
+        bot.pods.bringNodeBack(2);
+        bot.waitAWhile();
+
+        assertThat(diagnose()).doesNotContain("delete pod");
+        assertThat(nextStep()).contains("recover cluster from etcd-2");
+    }
+
+    @Test
+    void a_restore_is_advised_when_no_volume_is_left() throws InterruptedException {
+        saveAndWrite();
+        wipe(0, 1, 2);
+
+        assertThat(nextStep()).contains(RESTORE).doesNotContain("recover cluster", "volume back");
+    }
+
+    @Test
+    void a_restore_is_advised_when_all_volumes_are_damaged() throws InterruptedException {
+        saveAndWrite();
+        IntStream.range(0, 3).forEach(bot.pods::damageDatabase);
+        bot.waitAWhile();
+
+        assertThat(nextStep()).contains("kubectl get pv", RESTORE);
+    }
+
+    private void saveAndWrite() throws InterruptedException {
+        run("save snapshot");
+        IntStream.range(0, 5).forEach(_ -> bot.cluster.write());
+        bot.answer("alice", "health");
+    }
+
+    private String run(String command) throws InterruptedException {
+        var told = bot.told();
+        bot.runs(command);
+        return bot.outcomeAfter(told).text();
+    }
+
+    private void foundEmptyCluster() {
+        bot.pods.useProbesThatNeedQuorum();
+        wipe(1, 2);
+    }
+
+    private void wipe(int... ordinals) {
+        IntStream.of(ordinals).forEach(bot.pods::wipe);
+        bot.waitAWhile();
+    }
+
+    private void watch() throws InterruptedException {
+        for (var round = 0; round < 10; round++) {
+            bot.clock.advance(bot.engine().watch().runOneRound());
+        }
+    }
+
+    private String diagnose() throws InterruptedException {
+        var answer = bot.answer("alice", "diagnose");
+        assertThat(answer).doesNotContain("find /", "SSH", "systemctl");
+        return answer;
+    }
+
+    private String nextStep() throws InterruptedException {
+        var answer = diagnose();
+        return answer.substring(answer.lastIndexOf("\n\n"));
+    }
+}
