@@ -186,8 +186,9 @@ final class VolumeRebuildTest {
     }
 
     private RealMember startMember(boolean isWalApart) throws Exception {
-        scripts = scripts.withWalDirectory(isWalApart ? path + "/wal" : "");
-        return isWalApart ? new RealMember(data, 1000, "--wal-dir=" + path + "/wal") : new RealMember(data, 1000);
+        var wal = isWalApart ? path + "/wal" : "";
+        scripts = scripts.withWalDirectory(wal);
+        return new RealMember(data, 1000, "--wal-dir=" + wal, "--strict-reconfig-check=false", "--election-timeout=3000");
     }
 
     private static void runTool(List<String> arguments) throws Exception {
