@@ -3,6 +3,7 @@ package dev.quorate.runbooks.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
@@ -36,7 +37,7 @@ class UnreadVolumeAdviceTest {
 
         assertThat(diagnose()).contains("look at the volume of etcd-0", "for its startup probe")
                 .doesNotContain("Give the probe", "remove member", "replace member", RESTORE);
-        assertThat(nextStep()).contains(RECOVER);
+ assertThat(nextStep()).containsSubsequence("Hold etcd-0 down now", PodTemplate.HELD_IMAGE, RECOVER);
     }
 
     @Test

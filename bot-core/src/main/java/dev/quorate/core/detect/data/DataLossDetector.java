@@ -89,7 +89,7 @@ public final class DataLossDetector implements Detector {
         return DATA_AHEAD.on(host, pod.name() + " may have data that the cluster lacks.")
                 .shownBy(pod.host().evidence("The member list has it as never started, but its pod is older than every etcd that serves."))
                 .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any member.")
-                .curedBy(new AbsentPodCures(seen).adviseBringBackOrElse(List.of(new RebuildSource(seen).offerUnread(host))));
+                .curedBy(new AbsentPodCures(seen).adviseBringBackOrElse(new RebuildSource(seen).adviseUnread(host)));
     }
 
     private static Finding hostAheadFinding(Copies copies, Address host) {

@@ -132,7 +132,7 @@ record LostDataFinding(Copies copies, Sighting then) {
         var source = new RebuildSource(seen);
         var unread = source.unreadPods();
         if (!unread.isEmpty() && copies.unique().isEmpty()) {
-            return List.of(source.offerUnread(unread.getFirst()));
+            return source.adviseUnread(unread.getFirst());
         }
         // Revisions do not rank the data of several losses.
         var furthest = findSnapshotsAhead().stream()

@@ -126,9 +126,12 @@ public record RebuildSource(ClusterState seen) {
         return new Cure.Command(words + leftOut, command);
     }
 
-    /// Offers a recovery from a pod beside a cluster that serves.
-    Cure offerUnread(Address pod) {
-        return offer("I have not read the volume of " + pod + ", which may still have the lost writes."
-                + " A recovery reads it first, and stops the cluster only if it has them.", recoverCommand(pod));
+    /// Advises a recovery from a pod beside a cluster that serves. Its approval may come too late, so the holds are first.
+    List<Cure> adviseUnread(Address source) {
+        var holds = unreadPods().stream()
+                .flatMap(host -> ObservedPod.at(host, seen).flatMap(ObservedPod::holdAgainstLeader).stream());
+        var recovery = offer("I have not read the volume of " + source + ", which may still have the lost writes."
+                + " A recovery reads it first, and stops the cluster only if it has them.", recoverCommand(source));
+        return Stream.concat(holds, Stream.of(recovery)).toList();
     }
 }

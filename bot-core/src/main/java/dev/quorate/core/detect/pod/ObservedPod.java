@@ -375,6 +375,14 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 "Delete the pod. Its volume stays, and the StatefulSet starts a new one:", "delete pod " + name());
     }
 
+    /// A survivor takes the snapshot of a leader that lacks its writes, once that leader's log is longer than its own.
+    /// Empty if the hold would run a hook that may delete the data.
+    public Optional<Cure> holdAgainstLeader() {
+        return isHeld() || !isLeftOutOfLoss() || leavesAtStop() || new PreStopHook(this).findDoubt().isPresent()
+                ? Optional.empty()
+                : Optional.of(new PodRepairs(this).hold("Hold " + name() + " down now, before the leader overwrites its data. It serves no client:"));
+    }
+
     /// Empty unless an operator owns the StatefulSet. It would fight any repair by hand.
     public Optional<Cure> leaveToOperator() {
         return set().owner()
