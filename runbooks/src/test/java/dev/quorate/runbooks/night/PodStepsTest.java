@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Something goes wrong at each step of a repair of `etcd-1`. The run must halt or end, no write and no old data may be
-/// lost, and the bot's advice must lead to a whole cluster.
+/// Something goes wrong at each step of a repair of `etcd-1`, or of a rebuild. The run must halt or end, no write and
+/// no old data may be lost unannounced, and the bot's advice must lead to a whole cluster.
 @Tag("slow")
 @Tag("simulations")
 class PodStepsTest {
@@ -28,6 +28,7 @@ class PodStepsTest {
     private static final int REPAIRED = 2;
     private static final int OTHER = 3;
     private static final int SMALL_SAMPLE = 4;
+ private static final long SEED_WITH_KILLING_PROBES = PodNights.FIRST_DISASTER_SEED + 2;
 
     private static final List<String> ENDS =
             List.of("outcome: done", "outcome: failed", "outcome: void", "outcome: needs-person");
@@ -80,6 +81,21 @@ class PodStepsTest {
         var isOrder = mishap == Mishap.RUN_IS_ABORTED;
         assertThat(verdicts.subList(0, isOrder ? steps - 2 : steps))
                 .allMatch(verdict -> verdict.events().contains(isOrder ? "order: stop" : "fault at: DURING"));
+    }
+
+    static Stream<Arguments> rebuilds() {
+        var tasks = Stream.of(
+                new Task(Operation.RECOVER, REPAIRED, Optional.of(Kind.WIPE)),
+                new Task(Operation.RESTORE, REPAIRED, Optional.of(Kind.WIPE)),
+                new Task(Operation.RESTORE, REPAIRED));
+        var cases = tasks.flatMap(task -> Stream.of(Mishap.values()).map(mishap -> Arguments.of(task, mishap)));
+        return Sample.of(1, cases).stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rebuilds")
+    void a_mishap_at_any_step_of_a_rebuild_does_no_harm(Task task, Mishap mishap) {
+        a_mishap_at_any_step_does_no_harm(task, mishap);
     }
 
     @Test
@@ -182,8 +198,8 @@ class PodStepsTest {
     }
 
     private static Night toNight(Task task, List<TimedFault> faults, Optional<Night.Stop> stop, String afterHalt) {
-        return new Night(
-                PodNights.FIRST_SEED,
+        var isRebuild = List.of(Operation.RECOVER, Operation.RESTORE).contains(task.operation());
+ return new Night(isRebuild ? SEED_WITH_KILLING_PROBES : PodNights.FIRST_SEED,
                 Cluster.ofPods(3, "3.6.17"),
                 Optional.empty(),
                 task,

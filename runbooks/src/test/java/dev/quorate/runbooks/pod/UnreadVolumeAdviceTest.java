@@ -123,6 +123,37 @@ class UnreadVolumeAdviceTest {
         assertThat(nextStep()).contains("kubectl get pv", RESTORE);
     }
 
+    @Test
+    void after_a_recovery_from_an_older_volume_the_newest_one_is_the_source() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.hold(1);
+        bot.waitAWhile();
+        bot.cluster.write();
+        bot.pods.hold(0);
+        bot.pods.hold(2);
+        wipe(2);
+
+        assertThat(run("recover cluster from etcd-1")).contains("etcd-0 has newer data");
+
+        assertThat(nextStep()).contains(RECOVER);
+        run(RECOVER);
+        assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
+    @Test
+    void a_volume_that_was_read_and_is_empty_no_longer_stands_before_a_restore() throws InterruptedException {
+        saveAndWrite();
+        foundEmptyCluster();
+        bot.pods.hold(0);
+        wipe(0);
+        assertThat(nextStep()).contains(RECOVER);
+
+        run(RECOVER);
+        bot.waitAWhile();
+
+        assertThat(nextStep()).contains(RESTORE).doesNotContain(RECOVER);
+    }
+
     private void saveAndWrite() throws InterruptedException {
         run("save snapshot");
         IntStream.range(0, 5).forEach(_ -> bot.cluster.write());
@@ -161,4 +192,6 @@ class UnreadVolumeAdviceTest {
         var answer = diagnose();
         return answer.substring(answer.lastIndexOf("\n\n"));
     }
+
+
 }
