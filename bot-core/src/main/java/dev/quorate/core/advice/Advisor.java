@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.pod.PlanByHand;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Plan;
@@ -64,7 +65,7 @@ public final class Advisor {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
         var advised = Remedy.of(advice.nextStep()).commands();
         var cures = pointToWaitingPlans(dropUnwanted(
-                command -> isRefused(command)
+                command -> leadsNowhere(command)
                         || (command.turn() == Cure.Turn.INSTEAD && advised.contains(command.request())),
                 refusal.remedy().cures(),
                 Set.of()));
@@ -139,7 +140,10 @@ public final class Advisor {
     /// `visited` are the commands whose refusals have led here. Two refusals may point at each other.
     private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> visited) {
         var accepted = dropUnwanted(this::isRefused, cures, visited);
-        if (!accepted.isEmpty() || cures.isEmpty() || !(cures.getFirst() instanceof Cure.Command first)) {
+        if (!accepted.isEmpty()) {
+            return dropUnwanted(this::leadsNowhere, cures, visited);
+        }
+        if (cures.isEmpty() || !(cures.getFirst() instanceof Cure.Command first)) {
             return accepted;
         }
         var refusal = visited.contains(first.request()) ? Optional.<Refusal>empty() : findRefusal(first.request());
@@ -223,6 +227,13 @@ public final class Advisor {
     private boolean isRefused(Cure cure) {
         return cure instanceof Cure.Command command
                 && findRefusal(command.request()).isPresent();
+    }
+
+    /// A request that gets kubectl commands stays beside the other cures, which may lose more data.
+    private boolean leadsNowhere(Cure.Command command) {
+        return findRefusal(command.request())
+                .filter(refusal -> !PlanByHand.isOfferedBy(refusal))
+                .isPresent();
     }
 
     /// Whether `next` is this cure again, at most with an introduction.

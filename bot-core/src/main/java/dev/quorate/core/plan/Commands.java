@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The exact commands and file contents that a person would type for an action. They are used for the full plan, for
@@ -27,6 +28,11 @@ public final class Commands {
 
     /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own.
     public static List<String> of(Plan plan, Step step, Url via) {
+        var pod = step.effects().host().flatMap(plan::podOn);
+        if (pod.isPresent() && step.action() instanceof Action.OnHost action) {
+            var etcdctl = new EtcdctlCommands(via, plan.generation());
+            return commandsInPod(PodCommands.inPlan(plan, pod.get(), false), action, step.after(), etcdctl);
+        }
         var commands = new ArrayList<String>();
         step.action()
                 .as(Action.Starts.class)
@@ -39,13 +45,28 @@ public final class Commands {
                             && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
                     .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
-            commands.add(step.effects()
-                    .host()
-                    .flatMap(plan::podOn)
-                    .map(pod -> command.replace(sudoOverSsh(pod.host(), ""), PodCommands.inHelper(pod)))
-                    .orElse(command));
+            commands.add(command);
         }
         return commands;
+    }
+
+    /// Returns an action on a pod as lines of the script that Quorate prints when it may not change the pods. They call
+    /// that script's functions. Empty if no tool can do the action.
+    public static List<String> forPodScript(Plan plan, Action.OnHost action) {
+        return plan.podOn(action.host())
+                .map(pod -> PodCommands.inPlan(plan, pod, true).of(action))
+                .orElse(List.of());
+    }
+
+    private static List<String> commandsInPod(
+            PodCommands pod, Action.OnHost action, Check after, EtcdctlCommands etcdctl) {
+        var own = pod.of(action);
+        var ssh = sudoOverSsh(action.host(), "");
+        return Stream.concat(
+                        (own.isEmpty() ? commandsOnHost(action) : own).stream(),
+                        commandsForCheck(after, etcdctl).stream())
+                .map(line -> line.startsWith(ssh) ? pod.inHelper(line.substring(ssh.length()), "") : line)
+                .toList();
     }
 
     private static List<String> commandsForCheck(Check check, EtcdctlCommands etcdctl) {
@@ -53,7 +74,9 @@ public final class Commands {
             case Check.Anything _ -> List.of();
             case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _, DataCheck.Covered _ ->
                 List.of();
-            case PodCheck pod -> PodCommands.of(pod);
+            case PodCheck onPod ->
+                List.of("kubectl -n " + onPod.pod().namespace() + " get pod "
+                        + onPod.pod().name());
             case ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.LossAccepted _,
@@ -232,7 +255,7 @@ public final class Commands {
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
                 List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
             case Action.RestoreData made -> restoreCommands(made);
-            case PodAction onPod -> PodCommands.of(onPod);
+            case PodAction onPod -> new PodCommands(onPod.pod(), Optional.empty(), false).of(onPod);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }

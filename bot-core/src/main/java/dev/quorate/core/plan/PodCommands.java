@@ -1,58 +1,135 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.PodTemplate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// What [Commands] shows for the steps on a pod. kubectl has no command that copies a container, so those are
-/// comments.
-final class PodCommands {
-    private PodCommands() {}
+/// The commands for the actions on one pod of a plan.
+///
+/// - `usesFunctions`: whether they are part of a script that defines `q_kubectl`, `q_sh` and `q_beside`. Otherwise
+///   each line is read by itself. kubectl has no command that copies a container, so that is then a comment
+record PodCommands(PodTarget pod, Optional<String> walDirectory, boolean usesFunctions) {
 
-    static List<String> of(PodAction action) {
-        var pod = action.pod();
+    /// The first process of a container ignores TERM unless it has a trap, and would delay the pod's deletion.
+    private static final List<String> IDLE = List.of("sh", "-c", "trap exit TERM; sleep 86400 & wait");
+
+    static PodCommands inPlan(Plan plan, PodTarget pod, boolean usesFunctions) {
+        var wal = plan.focus().stream()
+                .filter(focus -> focus.address().equals(pod.host()))
+                .map(HostFocus::walDirectory)
+                .filter(path -> !path.isEmpty());
+        return new PodCommands(pod, wal.findFirst(), usesFunctions);
+    }
+
+    /// Empty for an action that no tool can do in a pod.
+    List<String> of(Action.OnHost action) {
         return switch (action) {
-            case PodAction.AddShellContainer add ->
-                List.of("# add the ephemeral container " + pod.helper() + " to " + pod.name() + ": the image "
-                        + add.image() + ", with etcd's user and its data volume");
-            case PodAction.RunRestoreTool run ->
-                List.of("# add the ephemeral container " + run.container() + " to " + pod.name() + ": "
-                        + String.join(" ", run.command()));
-            case PodAction.DiscardSnapshot(_, var restore) ->
-                List.of(inHelper(pod) + "rm -rf " + restore.stagingDirectory());
-            case PodAction.HoldPod _, PodAction.HoldLostPod _ ->
-                List.of(kubectl(
-                        pod, "set image pod/" + pod.name() + " " + pod.container() + "=" + PodTemplate.HELD_IMAGE));
-            case PodAction.StartInPod start ->
-                List.of("# add the ephemeral container " + start.container() + " to " + pod.name() + ": a copy of "
-                        + pod.container() + " with the image " + start.image() + " and " + describeSettings(start));
-            case PodAction.RecreatePod _, PodAction.ReleasePod _ -> List.of(kubectl(pod, "delete pod " + pod.name()));
-            case PodAction.AbandonVolume abandon ->
-                List.of(
-                        kubectl(pod, "delete pvc " + abandon.claim() + " --wait=false"),
-                        kubectl(pod, "delete pod " + pod.name() + " --force --grace-period=0"));
+            case PodAction onPod -> changePod(onPod);
+            case Action.SetAside(_, var data, var suffix) ->
+                changeVolume(
+                        data,
+                        "for f in " + listData() + " member_id ../member_removal.log; do [ ! -e $f ] || mv $f $f."
+                                + suffix + "; done");
+            case Action.CopyData(_, var data, var suffix) ->
+                changeVolume(data, "for f in " + listData() + "; do cp -a $f $f." + suffix + "; done");
+            // containerd ends the input when the output is closed, as by a shell whose last command redirects it.
+            case Action.SendSnapshot(_, var file, var sha256, var data, var name) ->
+                List.of(inHelper(
+                                "cd " + data + "; cat >" + name + "; sync; echo \"" + sha256 + "  " + name
+                                        + "\" | sha256sum -c",
+                                " -i")
+                        + " <" + (usesFunctions ? "\"$q_file\"" : quote(file)));
+            case Action.RestoreData restore -> moveIntoPlace(restore);
+            case Action.OnHost _ -> List.of();
         };
     }
 
-    static List<String> of(PodCheck check) {
-        return List.of(kubectl(check.pod(), "get pod " + check.pod().name()));
+    private List<String> changePod(PodAction action) {
+        return switch (action) {
+            case PodAction.AddShellContainer add ->
+                addContainer(pod.helper(), add.image(), List.of(setCommand(IDLE), ".imagePullPolicy = null"));
+            case PodAction.RunRestoreTool run ->
+                addContainer(run.container(), run.image(), List.of(setCommand(run.command())));
+            case PodAction.StartInPod start -> addContainer(start.container(), start.image(), listEdits(start));
+            case PodAction.DiscardSnapshot(_, var restore) ->
+                changeVolume(restore.dataDirectory(), "rm -rf " + restore.stagingDirectory());
+            case PodAction.HoldPod _, PodAction.HoldLostPod _ ->
+                List.of(kubectl("set image pod/" + pod.name() + " " + pod.container() + "=" + PodTemplate.HELD_IMAGE));
+            case PodAction.RecreatePod _, PodAction.ReleasePod _ ->
+                List.of(kubectl("delete pod " + pod.name() + " --timeout=10m"));
+            case PodAction.AbandonVolume abandon ->
+                List.of(
+                        kubectl("delete pvc " + abandon.claim() + " --wait=false"),
+                        kubectl("delete pod " + pod.name() + " --force --grace-period=0"));
+        };
     }
 
-    /// Returns what comes before a command that works on the pod's volume.
-    static String inHelper(PodTarget pod) {
-        return kubectl(pod, "exec " + pod.name() + " -c " + pod.helper() + " -- ");
+    private List<String> moveIntoPlace(Action.RestoreData restore) {
+        var staging = restore.stagingDirectory();
+        var moveWal = walDirectory.map(wal -> "mv " + staging + "/member/wal " + wal + "; ");
+        return changeVolume(
+                restore.dataDirectory(), moveWal.orElse("") + "mv " + staging + "/member .; rmdir " + staging);
     }
 
-    private static String describeSettings(PodAction.StartInPod start) {
-        var variables = start.variables().entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
-        var rewritten = start.rewritesState() ? Stream.of("--initial-cluster-state=existing") : Stream.<String>empty();
-        return Stream.of(variables, start.command().stream(), start.flags().stream(), rewritten)
-                .flatMap(settings -> settings)
-                .collect(Collectors.joining(" "));
+    private String listData() {
+        return walDirectory.map(wal -> wal + " member").orElse("member");
     }
 
-    private static String kubectl(PodTarget pod, String arguments) {
-        return "kubectl -n " + pod.namespace() + " " + arguments;
+    private static List<String> listEdits(PodAction.StartInPod start) {
+        var edits = new ArrayList<String>();
+        if (!start.command().isEmpty()) {
+            edits.add(setCommand(start.command()));
+        }
+        start.variables()
+                .forEach((name, value) ->
+                        edits.add(".env += [{name: " + toJson(name) + ", value: " + toJson(value) + "}]"));
+        start.flags().forEach(flag -> edits.add(".args += [" + toJson(flag) + "]"));
+        if (start.rewritesState()) {
+            edits.add("(.command, .args | arrays[]) |= gsub(\"(?<f>initial-cluster-state\\\\W+)new\"; .f +"
+                    + " \"existing\")");
+        }
+        return edits;
+    }
+
+    private static String setCommand(List<String> words) {
+        return words.stream()
+                .map(PodCommands::toJson)
+                .collect(Collectors.joining(", ", ".args = null | .command = [", "]"));
+    }
+
+    /// `edits` are filters of jq, for a copy of etcd's container.
+    private List<String> addContainer(String name, String image, List<String> edits) {
+        var filter =
+                ".image = " + toJson(image) + edits.stream().map(" | "::concat).collect(Collectors.joining());
+        return List.of(
+                usesFunctions
+                        ? "q_beside " + pod.name() + " " + name + " " + quote(filter)
+                        : "# add the ephemeral container " + name + " to " + pod.name() + ": like " + pod.container()
+                                + ", with " + filter);
+    }
+
+    private List<String> changeVolume(String directory, String script) {
+        return List.of(inHelper("cd " + directory + "; " + script + "; sync", ""));
+    }
+
+    String inHelper(String script, String flags) {
+        return usesFunctions
+                ? "q_sh " + pod.name() + " " + quote(script) + flags
+                : kubectl("exec " + pod.name() + " -c " + pod.helper() + flags + " -- sh -ec " + quote(script));
+    }
+
+    private String kubectl(String arguments) {
+        return (usesFunctions ? "q_kubectl " : "kubectl -n " + pod.namespace() + " ") + arguments;
+    }
+
+    private static String toJson(String text) {
+        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+    }
+
+    private static String quote(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -42,8 +42,10 @@ public interface Runbook {
     enum PodFit {
         /// Its steps are for hosts, so it is not asked for a plan.
         NONE,
-        /// It is asked only if the bot may change the pods.
+        /// If the bot may not change the pods, its plan is printed as commands.
         CHANGES_PODS,
+        /// If the bot may not change the pods, [#adviseOnPods] has a shorter way by hand than its plan.
+        CHANGES_PODS_OR_ADVISES,
         /// It only calls etcd.
         LEAVES_PODS_ALONE
     }

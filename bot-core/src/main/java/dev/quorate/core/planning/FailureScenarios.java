@@ -34,8 +34,14 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     }
 
     /// The bot may change every pod. A hook that it could then read is taken to do nothing.
-    ClusterState withRepairRole() {
-        return transform(view -> view, FailureScenarios::withRepairRole, seen.snapshots());
+    static ClusterState withRepairRole(ClusterState seen) {
+        var supposed = seen;
+        for (var view : seen.hosts()) {
+            if (view instanceof HostView.Reached host) {
+                supposed = supposed.with(withRepairRole(host));
+            }
+        }
+        return supposed;
     }
 
     private static HostView.Reached withRepairRole(HostView.Reached host) {

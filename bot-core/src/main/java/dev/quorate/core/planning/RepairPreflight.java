@@ -102,7 +102,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
             return new Refused(another.get());
         }
         var scenarios = KubernetesAccessDetector.isStatefulSet(seen)
-                ? listPodScenarios(new FailureScenarios(new FailureScenarios(seen, health).withRepairRole(), health))
+                ? listPodScenarios(new FailureScenarios(FailureScenarios.withRepairRole(seen), health))
                 : listScenarios(new FailureScenarios(seen, health));
         return new Checked(
                 health, checkScenarios(cluster, scenarios, ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)));
@@ -110,7 +110,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     /// The obstacles in a StatefulSet are the same with and without the Role for repairs, so the plans suppose it.
     private static List<Scenario> listPodScenarios(FailureScenarios failures) {
-        var all = listReplacements(failures);
+        var all = listScenarios(failures);
         if (failures.health().downVoters().isEmpty()) {
             all.add(new Scenario(Repair.RESTART, Optional.empty(), failures.seen()));
         }
@@ -179,8 +179,11 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 .filter(pod -> scenario.member().stream()
                         .allMatch(member -> member.isAt(pod.host().address())))
                 .map(PodObstacles::new)
-                .flatMap(pod ->
-                        (scenario.repair() == Repair.REPLACE ? pod.listForJoin() : pod.listForRestart()).stream())
+                .flatMap(pod -> switch (scenario.repair()) {
+                    case REPLACE -> pod.listForReplacement().stream();
+                    case RECOVER, RESTORE -> pod.listForRebuild().stream();
+                    case RESTART -> pod.listForRestart().stream();
+                })
                 .map(one -> new Readiness.Obstacle(
                         one.why(), Remedy.of(one.remedy().cures()).textWithBlocks()))
                 .toList();

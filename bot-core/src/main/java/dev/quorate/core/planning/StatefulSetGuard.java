@@ -1,20 +1,28 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PlanByHand;
+import dev.quorate.core.notice.DataLossText;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.LatestRestoreGuard;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Runbook;
 import java.util.List;
+import java.util.StringJoiner;
 
-/// Decides which requests for a StatefulSet go to their runbook. The others are refused with the runbook's advice.
+/// Decides which requests for a StatefulSet go to their runbook. The others are refused with commands for a person.
 final class StatefulSetGuard {
+
     private StatefulSetGuard() {}
 
     /// Asks the runbook, unless its plan would do to the pods of a StatefulSet what the bot cannot or may not.
@@ -22,40 +30,65 @@ final class StatefulSetGuard {
         if (!runbook.touchesMembers() || !KubernetesAccessDetector.isStatefulSet(seen)) {
             return runbook.plan(ask, seen);
         }
-        var what = "I planned nothing for " + seen.name() + ".";
+
         var pod = ObservedPod.all(seen).findFirst().orElse(null);
         var hidden = KubernetesAccessDetector.findHiddenPods(seen).stream().findFirst();
         if (pod == null || hidden.isPresent()) {
             var gone = hidden.orElseThrow();
             return new Refusal(
                     RefusalCode.CLUSTER_UNREACHABLE,
-                    what,
+                    describeRefusal(seen),
                     "I cannot read its pods: " + gone.why() + ".",
                     Remedy.beforeAskingAgain(gone.instead()));
         }
         var operator = pod.leaveToOperator();
-        var fit = runbook.fitOnPods(ask, seen);
-        var mayPlan = switch (fit) {
-            case NONE -> false;
-            case CHANGES_PODS -> ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
-            case LEAVES_PODS_ALONE -> true;
+        if (operator.isPresent()) {
+            return refuse(seen, "An operator manages its pods.", Remedy.of(List.of(operator.get())));
+        }
+        var hasRole = ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
+        return switch (runbook.fitOnPods(ask, seen)) {
+            case NONE -> refuse(seen, "I have no plan for that in a StatefulSet.", runbook.adviseOnPods(ask, seen));
+            case CHANGES_PODS -> hasRole ? runbook.plan(ask, seen) : printPlan(runbook, ask, seen);
+            case CHANGES_PODS_OR_ADVISES ->
+                hasRole ? runbook.plan(ask, seen) : refuse(seen, PlanByHand.NO_ROLE, runbook.adviseOnPods(ask, seen));
+            case LEAVES_PODS_ALONE -> runbook.plan(ask, seen);
         };
-        if (operator.isEmpty() && mayPlan) {
-            return runbook.plan(ask, seen);
+    }
+
+    /// A plan that changes no pod, such as the promotion of a learner, needs no Role.
+    private static Planned printPlan(Runbook runbook, Ask ask, ClusterState seen) {
+        var planned = ClusterIdGuard.refuseIfForeign(runbook.plan(ask, FailureScenarios.withRepairRole(seen)), seen);
+        return planned instanceof Plan plan
+                        && plan.actions(PodAction.class).findAny().isPresent()
+                ? refuse(seen, PlanByHand.NO_ROLE, new PlanByHand(plan, seen).toRemedy(describeRisks(plan)))
+                : planned;
+    }
+
+    /// Returns the warnings of the card, for a run that cannot commit the write-ahead log.
+    private static String describeRisks(Plan plan) {
+        var steps = plan.steps().stream().filter(step -> !(step.action() instanceof Action.CommitLog));
+        var remarks = plan.typedRemarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
+        var byHand = plan.with(steps.toList()).with(new Remarks(remarks.toList()));
+        var loss = new DataLossText(byHand);
+        var words = new StringJoiner(" ");
+        loss.describe("will be").ifPresent(words::add);
+        if (byHand.steps().size() < plan.steps().size()) {
+            words.add("With the Role I would keep those, which no tool of etcd can do.");
         }
-        if (ask.slots().get("SNAPSHOT") instanceof Ask.ForName(var word) && word.equalsIgnoreCase("latest")) {
-            var question = LatestRestoreGuard.findRefusal(seen, seen.snapshot());
-            if (question.isPresent()) {
-                return question.get();
-            }
-        }
-        var why = fit == Runbook.PodFit.CHANGES_PODS
-                ? "I may not change its pods. The Role in " + PodRepairFacts.ROLE_FILE + " would allow that."
-                : "I have no plan for that in a StatefulSet.";
-        return new Refusal(
-                RefusalCode.UNSUPPORTED_INSTALLATION,
-                what,
-                operator.isPresent() ? "An operator manages its pods." : why,
-                operator.map(cure -> Remedy.of(List.of(cure))).orElseGet(() -> runbook.adviseOnPods(ask, seen)));
+        // A run halts to learn an unknown id. The commands need no id, and have no `abort`.
+        var lacksId = plan.clusterId().equals(new ClusterId(0));
+        byHand.typedRemarks().all().stream()
+                .filter(Remark::isWarning)
+                .filter(warning -> !(lacksId && warning.words().contains("`abort`")))
+                .forEach(warning -> words.add(loss.withoutRecoveryLoss(warning.words())));
+        return words.toString();
+    }
+
+    private static Refusal refuse(ClusterState seen, String why, Remedy remedy) {
+        return new Refusal(RefusalCode.UNSUPPORTED_INSTALLATION, describeRefusal(seen), why, remedy);
+    }
+
+    private static String describeRefusal(ClusterState seen) {
+        return "I planned nothing for " + seen.name() + ".";
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.detect.pod.PodRebuild;
 import dev.quorate.core.detect.pod.PreStopHook;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
@@ -31,7 +30,7 @@ record PodRepairLines(ClusterState seen) {
                     warn("I repair nothing, because an operator manages the pods", "read the operator's manual"));
         }
         var lines = new ArrayList<>(describeRights(pods));
-        for (var repair : List.of(Repair.REPLACE, Repair.RESTART)) {
+        for (var repair : Repair.values()) {
             describeIfPossible(repair, checked.cases()).ifPresent(lines::add);
         }
         lines.addAll(describeObstacles(checked.cases()));
@@ -43,7 +42,7 @@ record PodRepairLines(ClusterState seen) {
                     "the preflight checks are not complete while a member is down",
                     "run `quorate health " + seen.name() + "`"));
         }
-        lines.add(describeRebuild());
+
         return lines;
     }
 
@@ -78,11 +77,12 @@ record PodRepairLines(ClusterState seen) {
         if (ready.isEmpty()) {
             return Optional.empty();
         }
-        var works = name(repair) + " would work" + listPods(ready);
+        var works = name(repair) + " would work" + listPods(repair, ready);
         if (hasRole()) {
             return Optional.of(ok(works));
         }
-        var hasUnreadHook = ObservedPod.all(seen).anyMatch(pod -> new PreStopHook(pod).isUnread());
+        var hasUnreadHook =
+                repair != Repair.REPLACE && ObservedPod.all(seen).anyMatch(pod -> new PreStopHook(pod).isUnread());
         return Optional.of(ok(works + " with that Role"
                 + (hasUnreadHook
                         ? ", if the preStop hook removes no member. I can read the hook only with the Role"
@@ -113,16 +113,6 @@ record PodRepairLines(ClusterState seen) {
         return lines;
     }
 
-    private CheckLine describeRebuild() {
-        var both = "`recover cluster` and `restore cluster` ";
-        return new PodRebuild(seen, List.of())
-                .findMisfit()
-                .map(why -> warn(
-                        both + "would not work, because " + why,
-                        "practice the disaster recovery in your chart's manual"))
-                .orElseGet(() -> ok(both + "would print kubectl commands that you run"));
-    }
-
     private boolean hasRole() {
         return ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
     }
@@ -135,12 +125,17 @@ record PodRepairLines(ClusterState seen) {
     }
 
     private static String name(Repair repair) {
-        return repair == Repair.REPLACE ? "`replace member`" : "`restart members`";
+        return switch (repair) {
+            case REPLACE -> "`replace member`";
+            case RECOVER -> "`recover cluster`";
+            case RESTORE -> "`restore cluster`";
+            case RESTART -> "`restart members`";
+        };
     }
 
-    private static String listPods(List<ScenarioResult> cases) {
+    private static String listPods(Repair repair, List<ScenarioResult> cases) {
         var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().toList();
-        return hosts.isEmpty() ? "" : " for " + String.join(", ", hosts);
+        return hosts.isEmpty() ? "" : (repair == Repair.RECOVER ? " from " : " for ") + String.join(", ", hosts);
     }
 
     private CheckLine ok(String what) {

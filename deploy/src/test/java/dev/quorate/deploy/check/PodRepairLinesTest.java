@@ -13,13 +13,27 @@ final class PodRepairLinesTest {
     private final RecordedCluster cluster = new RecordedCluster("healthy");
 
     @Test
-    void with_the_role_both_repairs_are_planned_and_tried() throws InterruptedException {
+    void with_the_role_all_repairs_are_planned_and_tried() throws InterruptedException {
         var lines = check(cluster.allowRepairs());
 
         assertThat(lines).allMatch(line -> line.startsWith("ok"));
         assertThat(lines)
                 .anyMatch(line -> line.matches(".*`replace member` would work for etcd-0.*, etcd-1.*, etcd-2.*"))
+                .anyMatch(line -> line.matches(".*`recover cluster` would work from etcd-0.*, etcd-1.*, etcd-2.*"))
+                .anyMatch(line -> line.endsWith("`restore cluster` would work"))
                 .anyMatch(line -> line.endsWith("`restart members` would work"));
+    }
+
+    @Test
+    void a_lone_member_can_be_restored_under_any_policy() throws InterruptedException {
+        cluster.allowRepairs()
+                .scaleToOne()
+                .editDocument("statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"));
+
+        assertThat(check(cluster))
+                .noneMatch(line -> line.startsWith("fail"))
+                .anyMatch(line -> line.contains("`recover cluster` would work from etcd-0"))
+                .anyMatch(line -> line.endsWith("`restore cluster` would work"));
     }
 
     @Test
@@ -37,12 +51,19 @@ final class PodRepairLinesTest {
 
         assertThat(check(cluster).stream().filter(line -> line.startsWith("fail")))
                 .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("`replace member` and `restart members`", "preStop hook"),
-                        line -> assertThat(line).contains("`replace member` and `restart members`", "wal-dir"),
                         line -> assertThat(line)
-                                .contains(": `replace member` would not", "OrderedReady")
+                                .contains(
+                                        ": `recover cluster`, `restore cluster` and `restart members`", "preStop hook"),
+                        line -> assertThat(line)
+                                .contains("`replace member`, `recover cluster`", "`restart members`", "wal-dir"),
+                        line -> assertThat(line)
+                                .contains(": `replace member`", "`restore cluster` would not", "OrderedReady")
                                 .containsPattern("\\n +q_kubectl delete statefulset"),
-                        line -> assertThat(line).contains(": `replace member` would not", "publishNotReadyAddresses"));
+                        line -> assertThat(line)
+                                .contains(
+                                        ": `replace member`",
+                                        "`restore cluster` would not",
+                                        "publishNotReadyAddresses"));
     }
 
     @Test
@@ -59,8 +80,8 @@ final class PodRepairLinesTest {
         var lines = check(cluster.denyRepairs().useBitnami().setHookScript(""));
 
         assertThat(lines)
-                .filteredOn(line -> line.contains("would work"))
-                .hasSize(2)
+                .filteredOn(line -> line.contains("would work") && !line.contains("`replace member`"))
+                .hasSize(3)
                 .allMatch(line -> line.contains("if the preStop hook removes no member"));
     }
 

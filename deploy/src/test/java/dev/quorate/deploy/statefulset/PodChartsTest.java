@@ -34,7 +34,7 @@ final class PodChartsTest {
         var printed = new RecordedCluster("damaged").addFlag("--wal-dir=" + wal).refuse(REPLACE);
 
         assertThat(plan.focus()).extracting(HostFocus::walDirectory).containsExactly(wal);
-        assertThat(printed.script()).contains("for f in /var/lib/etcd/data/member " + wal + ";");
+        assertThat(printed.script()).contains("for f in " + wal + " member ");
     }
 
     @ParameterizedTest
@@ -107,7 +107,14 @@ final class PodChartsTest {
 
         assertThat(plain.plan(REPLACE)).isInstanceOf(Plan.class);
         assertThat(scripted.refuse(REPLACE).script())
-                .containsSubsequence(PodTemplate.HELD_IMAGE + "\"}]}}'", "member remove");
+                .contains(PodTemplate.HELD_IMAGE)
+                .doesNotContain("member remove");
+
+        var held = PodRepairsTest.hold("healthy")
+                .useBitnami()
+                .editPod(MIDDLE, pod -> pod.withObject("/spec/containers/0").put("image", PodTemplate.HELD_IMAGE));
+        assertThat(held.refuse(REPLACE).script()).contains("member add etcd-1");
+        assertThat(held.allowRepairs().plan(REPLACE)).isInstanceOf(Plan.class);
     }
 
     @Test
@@ -228,15 +235,6 @@ final class PodChartsTest {
 
         var plan = plan(cluster, "restart members");
         assertThat(plan.title() + plan.steps()).doesNotContain("3.6.25");
-    }
-
-    @Test
-    void printsContainersThatNeedNoRegistryForEtcdsImage() {
-        var script = new RecordedCluster("damaged").refuse(REPLACE).script();
-
-        assertThat(script)
-                .contains("securityContext, imagePullPolicy")
-                .contains("\"docker.io/library/busybox:1.37\" | .imagePullPolicy = null");
     }
 
     @Test

@@ -114,7 +114,7 @@ final class PodPlansTest {
         assertThat(findStart(variables).variables()).containsKeys("ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE");
     }
 
-    static Stream<Arguments> obstacles() {
+    static Stream<Arguments> scripts() {
         return Stream.of(
                 obstacle(
                         "preStop hook removes a member",
@@ -131,7 +131,27 @@ final class PodPlansTest {
                 obstacle(
                         "restore their last snapshot",
                         "disasterRecovery.enabled=false",
-                        cluster -> cluster.useBitnami().setVariable("ETCD_DISASTER_RECOVERY", "yes")),
+                        cluster -> cluster.useBitnami().setVariable("ETCD_DISASTER_RECOVERY", "yes")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("scripts")
+    void letsScriptsThatMayRemoveAMemberAllowOnlyItsReplacementOnceItIsDown(
+            String why, String cure, Consumer<RecordedCluster> edit) {
+        var healthy = repairable("healthy");
+        var wiped = repairable("wiped");
+        var lost = repairable("lost-node");
+        List.of(healthy, wiped, lost).forEach(edit);
+
+        assertThat(refusalText(healthy, RESTART)).contains(why, cure);
+        assertThat(listActions(wiped, REPLACE)).contains("Promote");
+        assertThat(refusalText(lost, REPLACE)).doesNotContain("member add");
+        healthy.etcd.diverge("etcd-1");
+        assertThat(refusalText(healthy, REPLACE)).containsSubsequence(why, "patch pod etcd-1", "ask again");
+    }
+
+    static Stream<Arguments> obstacles() {
+        return Stream.of(
                 obstacle(
                         "A rollout of the StatefulSet is pending",
                         "statefulset etcd",

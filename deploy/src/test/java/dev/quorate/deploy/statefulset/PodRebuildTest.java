@@ -24,6 +24,7 @@ final class PodRebuildTest {
     private static final String RECOVER = "recover cluster from etcd-0";
     private static final String RESTORE = "restore cluster from latest";
     private static final String FORCE = "ETCD_FORCE_NEW_CLUSTER";
+    private static final String TOOL = "\"snapshot\", \"restore\"";
     private static final String SHA256 = "ab".repeat(32);
 
     @Test
@@ -31,18 +32,24 @@ final class PodRebuildTest {
         var cluster = wipeTwo();
 
         assertThat(List.of(cluster.diagnose(), cluster.refuse(RECOVER))).allSatisfy(answer -> {
-            assertThat(answer.text()).contains("Writes that never reached etcd-0 will be lost", "No second person");
+            assertThat(answer.text())
+                    .contains("Writes that never reached etcd-0", "may be lost too", "No second person")
+                    .doesNotContain("are kept");
             assertThat(answer.script())
                     .containsSubsequence(
                             "member/wal/*.wal",
                             "q_stopped etcd-1",
                             "q_stopped etcd-2",
                             "q_stopped etcd-0",
-                            "cp -a member",
+                            "q_compare etcd-1",
+                            "cp -a",
                             FORCE,
                             "ETCD_SNAPSHOT_COUNT",
-                            "delete pod etcd-0\n")
-                    .doesNotContain("delete pod etcd-1", "delete pod etcd-2", "patch statefulset");
+                            "delete pod etcd-0",
+                            "member add etcd-1",
+                            "delete pod etcd-1",
+                            "member add etcd-2")
+                    .doesNotContain("patch statefulset");
         });
     }
 
@@ -60,7 +67,7 @@ final class PodRebuildTest {
     void recoversFromNoEmptyPod() {
         var answer = wipeTwo().refuse("recover cluster from etcd-1");
 
-        assertThat(answer.text()).contains("etcd-1 has no usable data");
+        assertThat(answer.text()).contains("has no etcd data");
         assertThat(answer.shell()).isEmpty();
     }
 
@@ -71,19 +78,19 @@ final class PodRebuildTest {
         cluster.etcd.silence(Silence.TIMEOUT, "etcd-2");
 
         assertThat(cluster.refuse(RECOVER).text())
-                .contains("etcd-1 and etcd-2 may still have data")
+                .contains("only if you know that the hosts are off")
                 .doesNotContain(FORCE);
         assertThat(cluster.refuse(RECOVER + " lost etcd-1").text()).doesNotContain(FORCE);
         var answer = cluster.refuse(RECOVER + " lost etcd-1,etcd-2");
-        assertThat(answer.text()).contains("You have given up etcd-1 and etcd-2", "really off");
-        assertThat(answer.script()).contains(FORCE, "patch pod etcd-1").doesNotContain("q_stopped etcd-1");
+        assertThat(answer.text()).contains("You declared etcd-1", "still serving clients");
+        assertThat(answer.script()).contains(FORCE, "set image pod/etcd-1").doesNotContain("q_stopped etcd-1");
     }
 
     @Test
     void advisesNeitherARestoreNorAReleaseAfterARecoveryThatFailedHalfWay() {
         var cluster = saveSnapshot(holdAll(wipeTwo()));
 
-        assertThat(cluster.diagnose().text()).contains(FORCE).doesNotContain("etcdutl", "Delete the pod");
+        assertThat(cluster.diagnose().text()).contains(FORCE).doesNotContain(TOOL, "Delete the pod", "`abort`");
     }
 
     @Test
@@ -110,29 +117,32 @@ final class PodRebuildTest {
         var answer = saveSnapshot(new RecordedCluster("healthy")).refuse(RESTORE);
 
         assertThat(answer.text())
-                .contains("All writes since the snapshot will be lost", "3 h old", "revision 100", "stops it");
+                .contains(
+                        "All writes since the snapshot", "3 h old", "revision 100", "stop etcd-0", "accept data loss");
         assertThat(answer.script())
                 .containsSubsequence(
                         "file='/my snapshots/one.db'",
                         SHA256,
-                        "--bump-revision=1000000400",
+                        "--bump-revision",
                         "--mark-compacted",
-                        "q_stopped etcd-0",
-                        "q_stopped etcd-2",
-                        "q_sh etcd-2 '[ ! -e member ] || mv member",
-                        "delete pod etcd-0\n",
-                        "accept data loss");
+                        "set image",
+                        "set image",
+                        "set image",
+                        "mv $f",
+                        "delete pod etcd-0",
+                        "mv $f",
+                        "member add etcd-1");
     }
 
     @Test
     void restoresWithoutALostNodeOnlyByName() {
         var cluster = saveSnapshot(new RecordedCluster("lost-node"));
 
-        assertThat(cluster.refuse(RESTORE).text())
-                .contains("etcd-1 may still have data")
-                .doesNotContain("etcdutl");
+        assertThat(cluster.adviseAfter(RESTORE).text())
+                .contains("may have newer data", "from one.db lost etcd-1")
+                .doesNotContain(TOOL);
         assertThat(cluster.refuse(RESTORE + " lost etcd-1").script())
-                .contains("etcdutl", "patch pod etcd-1")
+                .contains(TOOL, "set image pod/etcd-1")
                 .doesNotContain("q_sh etcd-1");
     }
 
@@ -146,10 +156,10 @@ final class PodRebuildTest {
                 new Snapshot(now.minus(Duration.ofHours(3)), "/before.db", 1 << 20, SHA256, 100)
                         .with(known.heldBeforeBreak("the cluster lost data")));
 
-        assertThat(cluster.refuse(RESTORE).text())
+        assertThat(cluster.adviseAfter(RESTORE).text())
                 .containsSubsequence("could mean two things", "from before.db", "from after.db")
-                .doesNotContain("etcdutl");
-        assertThat(cluster.refuse("restore cluster from before.db").script()).contains("/before.db", "etcdutl");
+                .doesNotContain(TOOL);
+        assertThat(cluster.refuse("restore cluster from before.db").script()).contains("/before.db", TOOL);
     }
 
     @Test
@@ -157,8 +167,56 @@ final class PodRebuildTest {
         assertThat(saveSnapshot(wipeTwo())
                         .refuse("restore cluster from other.db")
                         .text())
-                .contains("I have no snapshot `other.db`")
-                .doesNotContain("etcdutl");
+                .contains("I have no verified snapshot `other.db`")
+                .doesNotContain(TOOL);
+    }
+
+    @Test
+    void advisesARecoveryFromAnUnreadVolumeBesideAQuorumThatHasLostWrites() {
+        var cluster = saveSnapshot(new RecordedCluster("removed").loseWrites());
+
+        assertThat(cluster.diagnose().text())
+                .containsAnyOf("recover cluster from etcd-1", FORCE)
+                .doesNotContain(TOOL);
+        assertThat(cluster.refuse("recover cluster from etcd-1").script())
+                .containsSubsequence(
+                        "q_stopped etcd-1",
+                        "q_read etcd-1",
+                        "'the running cluster' 500",
+                        "set image pod/etcd-0",
+                        FORCE);
+    }
+
+    @Test
+    void showsAnUnreadHookBeforeItStopsAQuorum() {
+        var cluster = saveSnapshot(new RecordedCluster("healthy").useBitnami().addPreStopHook());
+
+        assertThat(cluster.refuse(RESTORE).text()).containsSubsequence("cat /opt/bitnami", "Go on only if", TOOL);
+    }
+
+    @Test
+    void printsNoPathThatAShellWouldInterpret() {
+        var answer = wipeTwo().addFlag("--data-dir=/var/lib/etcd/my data").refuse(RECOVER);
+
+        assertThat(answer.text()).contains("unusual characters");
+        assertThat(answer.shell()).isEmpty();
+    }
+
+    @Test
+    void leavesTheRebuildToAnOperator() {
+        var cluster = saveSnapshot(wipeTwo())
+                .editDocument(
+                        "statefulset",
+                        set -> set.withArray("/metadata/ownerReferences")
+                                .addObject()
+                                .put("kind", "EtcdCluster")
+                                .put("name", "main")
+                                .put("controller", true));
+
+        assertThat(List.of(cluster.refuse(RECOVER), cluster.allowRepairs().refuse(RESTORE)))
+                .allSatisfy(answer -> assertThat(answer.text())
+                        .contains("An operator manages")
+                        .doesNotContain(PodTemplate.HELD_IMAGE));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -170,16 +228,15 @@ final class PodRebuildTest {
         assertThat(List.of(cluster.refuse(RECOVER), cluster.refuse(RESTORE)))
                 .allSatisfy(answer -> assertThat(answer.text())
                         .contains(reason, "patch pod etcd-1", "patch pod etcd-2")
-                        .doesNotContain("patch pod etcd-0", "delete pod"));
+                        .doesNotContain("patch pod etcd-0", "delete pod etcd-0", "delete pod etcd-2", "q_beside"));
     }
 
     static Stream<Arguments> listMisfits() {
         return Stream.of(
-                misfit("a script starts", RecordedCluster::useBitnami),
                 misfit(
                         "a script starts",
                         cluster -> cluster.setCommand("/scripts/start.sh", "--data-dir=/var/lib/etcd/data")),
-                misfit("a script starts", cluster -> cluster.setCommand("sh", "-c", "exec etcd")),
+                misfit("on which volume", cluster -> cluster.setCommand("sh", "-c", "exec etcd")),
                 misfit("emptyDir", RecordedCluster::useEmptyDir),
                 misfit("was deleted", RecordedCluster::deleteClaim),
                 misfit("wal-dir", cluster -> cluster.setVariable("ETCD_WAL_DIR", "/wal")),
@@ -188,7 +245,7 @@ final class PodRebuildTest {
                         cluster -> cluster.editContainers(container ->
                                 container.withObject("/volumeMounts/0").put("subPath", "etcd"))),
                 misfit("OrderedReady", editSet("/spec", "podManagementPolicy", "OrderedReady")),
-                misfit("a rollout is pending", editSet("/status", "updateRevision", "etcd-next")));
+                misfit("A rollout of the StatefulSet is pending", editSet("/status", "updateRevision", "etcd-next")));
     }
 
     private static Arguments misfit(String reason, Consumer<RecordedCluster> change) {

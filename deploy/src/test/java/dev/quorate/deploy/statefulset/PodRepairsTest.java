@@ -23,17 +23,15 @@ final class PodRepairsTest {
     private static final String ADD = "member add etcd-1 --learner";
 
     @ParameterizedTest
-    @CsvSource({"wiped, false", "damaged, true"})
-    void holdsThePodAndKeepsItsDataBeforeItsMemberIsRemoved(String fault, boolean hasData) {
+    @ValueSource(strings = {"wiped", "damaged"})
+    void holdsThePodBeforeItsMemberIsRemovedAndKeepsItsData(String fault) {
         var cluster = new RecordedCluster(fault);
         var script = cluster.diagnose().script();
 
         assertThat(script)
-                .containsSubsequence(HOLD, REMOVE, ADD, "delete pod etcd-1", "member promote")
-                .doesNotContain("rm ", "delete pvc", "patch statefulset", "exec etcd-1 -c etcd -- etcdctl --");
-        assertThat(script.substring(script.indexOf(HOLD), script.indexOf(REMOVE))
-                        .contains("mv "))
-                .isEqualTo(hasData);
+                .containsSubsequence(HOLD, REMOVE, "mv $f", ADD, "delete pod etcd-1", "member promote")
+                .contains("q_etcdctl() { q_kubectl exec etcd-0 ")
+                .doesNotContain("rm ", "delete pvc", "patch statefulset");
         assertThat(cluster.refuse(REPLACE).script()).isEqualTo(script);
     }
 
@@ -71,7 +69,8 @@ final class PodRepairsTest {
 
     @Test
     void rejoinsNoPodWithoutAQuorum() {
-        assertNoRejoin(new RecordedCluster("wiped").spreadFault());
+        assertThat(new RecordedCluster("wiped").spreadFault().refuse(REPLACE).script())
+                .doesNotContain(REMOVE, ADD);
     }
 
     @Test
@@ -96,12 +95,16 @@ final class PodRepairsTest {
     }
 
     @Test
-    void pausesAPendingRolloutAndResumesItLast() {
+    void pausesAPendingRolloutFirst() {
         var cluster = new RecordedCluster("wiped");
         cluster.api.edit("statefulset", set -> set.withObject("/status").put("updateRevision", "etcd-new"));
 
-        assertThat(cluster.diagnose().script())
-                .containsSubsequence("\"partition\":3", HOLD, "member promote", "\"partition\":0");
+        assertThat(assertNoRejoin(cluster).text()).containsSubsequence("back to 0", "\"partition\":3", REPLACE);
+
+        cluster.api.edit(
+                "statefulset",
+                set -> set.withObject("/spec/updateStrategy/rollingUpdate").put("partition", 3));
+        assertThat(cluster.refuse(REPLACE).script()).contains(ADD);
     }
 
     @Test
@@ -235,7 +238,7 @@ final class PodRepairsTest {
         return diagnosis;
     }
 
-    private static RecordedCluster hold(String recording) {
+    static RecordedCluster hold(String recording) {
         var cluster = new RecordedCluster(recording);
         cluster.etcd.silence(Silence.REFUSED, MIDDLE);
         return cluster.editPod(MIDDLE, pod -> {

@@ -57,7 +57,9 @@ final class PodRisksTest {
                 .diagnose()
                 .script();
 
-        assertThat(script).contains("member_removal.log").containsPattern("member remove \\w+ \\|\\| true");
+        assertThat(script)
+                .contains("member_removal.log")
+                .containsPattern("member remove \\w+ \\|\\| q_etcdctl member list");
     }
 
     @Test
@@ -105,7 +107,7 @@ final class PodRisksTest {
 
     @Test
     void setsNoDataAsideOnAVolumeWhoseClaimIsDeleted() {
-        var answer = new RecordedCluster("healthy").deleteClaim().refuse("replace member etcd-1");
+        var answer = new RecordedCluster("damaged").deleteClaim().refuse("replace member etcd-1");
 
         assertThat(answer.script())
                 .containsSubsequence("member remove", "Retain", "delete pod etcd-1")

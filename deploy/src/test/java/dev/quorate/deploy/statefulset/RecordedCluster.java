@@ -3,6 +3,7 @@ package dev.quorate.deploy.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView.Silence;
@@ -45,6 +46,7 @@ public final class RecordedCluster {
     final ScriptedEtcd etcd;
 
     private final SettableClock clock;
+    private List<String> pods = ScriptedEtcd.PODS;
     private Optional<Sighting> before = Optional.empty();
     private Optional<RepairAccess> repairs = Optional.empty();
 
@@ -87,6 +89,13 @@ public final class RecordedCluster {
     public RecordedCluster editDocument(String document, Consumer<ObjectNode> change) {
         api.edit(document, change);
         return this;
+    }
+
+    /// Leaves only etcd-0.
+    public RecordedCluster scaleToOne() {
+        pods = List.of("etcd-0");
+        List.of(MIDDLE, "etcd-2").forEach(etcd::remove);
+        return editDocument("statefulset", set -> set.withObject("/spec").put("replicas", 1));
     }
 
     public RecordedCluster forbid(String documents) {
@@ -214,6 +223,13 @@ public final class RecordedCluster {
         return check(Answer.of((Refusal) planned));
     }
 
+    /// Returns a refusal as it is posted, after the advisor has checked its commands.
+    Answer adviseAfter(String command) {
+        var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
+        var advisor = new Advisor(planner, observe());
+        return Answer.of(advisor.addNextStep((Refusal) plan(command), advisor.advise()));
+    }
+
     private static Answer check(Answer answer) {
         checkWords(answer.text() + answer.script());
         if (!answer.shell().isEmpty()) {
@@ -231,7 +247,7 @@ public final class RecordedCluster {
     }
 
     private ClusterReader connect() {
-        var endpoints = ScriptedEtcd.PODS.stream().map(ScriptedEtcd::endpointOf).toList();
+        var endpoints = pods.stream().map(ScriptedEtcd::endpointOf).toList();
         var inventory = new Inventory(new ClusterName("store"), endpoints, List.of(), List.of());
         var hosts = new PodHosts(
                 api, repairs, RecordedKubernetes.SET, Optional.empty(), Optional.empty(), clock, new Redactor());

@@ -45,7 +45,7 @@ public final class RestartMembers extends BuiltInRunbook {
 
     @Override
     public PodFit fitOnPods(Ask ask, ClusterState seen) {
-        return PodFit.CHANGES_PODS;
+        return PodFit.CHANGES_PODS_OR_ADVISES;
     }
 
     @Override

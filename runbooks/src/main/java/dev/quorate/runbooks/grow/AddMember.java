@@ -1,10 +1,8 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -31,7 +29,7 @@ public final class AddMember extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).preferPlan(ask.target("ADDRESS"), BotCommand::replace, PodRepairs::replace);
+        return new PodAdvice(seen).replace(ask.target("ADDRESS"));
     }
 
     @Override

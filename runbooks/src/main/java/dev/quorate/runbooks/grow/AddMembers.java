@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
@@ -33,7 +32,7 @@ public final class AddMembers extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::replace);
+        return new PodAdvice(seen).replace(ask.target("X"));
     }
 
     @Override

@@ -7,9 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.detect.pod.PodRebuild;
 import dev.quorate.core.detect.pod.PodRepairs;
-import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,9 +37,11 @@ public record PodAdvice(ClusterState seen) {
         });
     }
 
-    /// Returns the commands that rebuild the cluster without the pods that the request calls lost.
-    public PodRebuild rebuild(Ask ask) {
-        var lost = ask.targets("Y,Z").stream().flatMap(target -> HostFinder.findMeant(seen, target).stream());
-        return new PodRebuild(seen, lost.toList());
+    /// A pod becomes a member only by a replacement, on its own name.
+    public Remedy replace(Target target) {
+        return forPod(
+                target,
+                repairs ->
+                        Remedy.ofCommand(BotCommand.replace(repairs.pod().host().address())));
     }
 }

@@ -4,8 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -20,7 +18,6 @@ import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
-import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
@@ -53,11 +50,6 @@ public final class ReplaceMember extends BuiltInRunbook {
     @Override
     public PodFit fitOnPods(Ask ask, ClusterState seen) {
         return PodFit.CHANGES_PODS;
-    }
-
-    @Override
-    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::replace);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
@@ -54,7 +53,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).forPod(ask.target("X"), PodRepairs::replace);
+        return new PodAdvice(seen).replace(ask.target("X"));
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class RemoveMember extends BuiltInRunbook {
                 .flatMap(host -> ObservedPod.at(host, seen).stream())
                 .anyMatch(pod -> !pod.host().isUp()
                         && pod.host().member().filter(Member::learner).isPresent());
-        return isIdleLearner ? PodFit.CHANGES_PODS : PodFit.NONE;
+        return isIdleLearner ? PodFit.CHANGES_PODS_OR_ADVISES : PodFit.NONE;
     }
 
     @Override

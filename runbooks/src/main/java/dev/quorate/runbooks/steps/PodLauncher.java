@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodObstacles;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Action;
@@ -255,7 +256,9 @@ List.of(new PodAction.DiscardSnapshot(target(), restore), new PodAction.ReleaseP
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_INSTALLATION,
                     "I do not change " + pod.name() + " myself, because " + misfit.get() + ".",
-                    new PodRepairs(pod).replace());
+                    settings.findMisfit().isEmpty() && now.version().hasLearners()
+                            ? new PodRepairs(pod).holdBeforeReplacing()
+                            : PodObstacles.FOLLOW_MANUAL);
         }
         var quota = quota();
         var mayOutgrow = RaftLogReplay.estimateForJoiner(address(), now.seen()).canExceedQuota(quota);

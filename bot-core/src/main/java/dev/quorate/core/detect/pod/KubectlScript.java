@@ -1,8 +1,10 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
@@ -40,6 +42,11 @@ final class KubectlScript {
         return this;
     }
 
+    /// For the definition of a function, or a check that need not be repeated.
+    KubectlScript addOnce(String line) {
+        return lines.contains(line) ? this : add(line);
+    }
+
     /// Changes the StatefulSet with these arguments of kubectl, and gives its fields back to their earlier managers.
     /// Otherwise they would be kubectl's, and Helm's next server-side apply would fail with a conflict.
     KubectlScript changeSet(String arguments) {
@@ -47,10 +54,7 @@ final class KubectlScript {
         var definition = "q_change() { owners=$(q_kubectl get " + set + " --show-managed-fields -o"
                 + " 'jsonpath={.metadata.managedFields}'); q_kubectl \"$@\"; q_kubectl patch " + set
                 + " --type=merge -p \"{\\\"metadata\\\":{\\\"managedFields\\\":${owners:-[]}}}\" >/dev/null; }";
-        if (!lines.contains(definition)) {
-            add(definition);
-        }
-        return add("q_change " + arguments);
+        return addOnce(definition).add("q_change " + arguments);
     }
 
     KubectlScript patchStrategy(String json) {
@@ -59,7 +63,7 @@ final class KubectlScript {
     }
 
     /// Lets a rolling update replace the pods from this ordinal up.
-    KubectlScript rollFrom(int ordinal) {
+    private KubectlScript rollFrom(int ordinal) {
         return patchStrategy("{\"type\":\"RollingUpdate\",\"rollingUpdate\":{\"partition\":"
                 + (ordinal - pod.set().firstOrdinal()) + "}}");
     }
@@ -98,16 +102,22 @@ final class KubectlScript {
         return "patch service " + set.service() + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'";
     }
 
-    static String uid(ObservedPod pod) {
+    private static String uid(ObservedPod pod) {
         return pod.facts().status().map(PodFacts.Status::uid).orElse("none");
     }
 
-    /// Defines `q_etcdctl`, which runs etcdctl in a healthy pod with that pod's files, and tries its rights. etcdctl
-    /// refuses a flag whose variable is set too.
+    /// Defines `q_etcdctl`, which runs etcdctl in a healthy pod, and tries its rights.
     KubectlScript defineEtcdctl(ObservedPod via) {
+        return askPassword(via)
+                .defineEtcdctl("q_etcdctl", via, via.template().container())
+                .add("q_etcdctl user list >/dev/null");
+    }
+
+    /// The function uses that pod's endpoint and files. etcdctl refuses a flag whose variable is set too.
+    KubectlScript defineEtcdctl(String function, ObservedPod via, String container) {
         var template = via.template();
         var flags = new LinkedHashMap<String, String>();
-        var endpoint = via.host().endpoints().findFirst().orElseThrow().endpoint();
+        var endpoint = findEndpoint(via);
         flags.put("endpoints", endpoint.toString());
         if (endpoint.scheme().equals("https")) {
             template.setting("ETCD_TRUSTED_CA_FILE")
@@ -117,19 +127,32 @@ final class KubectlScript {
             template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", Formats.quoteForShell(file)));
             template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", Formats.quoteForShell(file)));
         }
-        findUser(via).map(Formats::quoteForShell).ifPresent(user -> {
-            add("printf 'Password of the etcd user %s: ' " + user + "; read -rs password; echo");
-            flags.put("user", user + ":\"$password\"");
-        });
+        findUser(via).map(Formats::quoteForShell).ifPresent(user -> flags.put("user", user + ":\"$password\""));
         var words = flags.entrySet().stream()
                 .filter(flag -> !template.environment()
                         .containsKey("ETCDCTL_" + flag.getKey().toUpperCase(Locale.ROOT)))
                 .map(flag -> " --" + flag.getKey() + "=" + flag.getValue())
                 .collect(Collectors.joining());
-        return add(
-                "q_etcdctl() { q_kubectl exec " + via.name() + " -c " + template.container() + " -- etcdctl" + words
-                        + " \"$@\"; }",
-                "q_etcdctl user list >/dev/null");
+        return add(function + "() { q_kubectl exec " + via.name() + " -c " + container + " -- etcdctl" + words
+                + " \"$@\"; }");
+    }
+
+    KubectlScript askPassword(ObservedPod via) {
+        findUser(via)
+                .map(Formats::quoteForShell)
+                .ifPresent(
+                        user -> add("printf 'Password of the etcd user %s: ' " + user + "; read -rs password; echo"));
+        return this;
+    }
+
+    /// A pod that is no member may have no known endpoint. It is then like that of the others.
+    private static Url findEndpoint(ObservedPod pod) {
+        var like = pod.seen().endpoints().getFirst().endpoint();
+        return pod.host()
+                .endpoints()
+                .findFirst()
+                .map(EndpointView::endpoint)
+                .orElseGet(() -> new Url(like.scheme(), pod.host().address().value(), like.port()));
     }
 
     /// The bot's own login shows that etcd asks for one.

@@ -57,12 +57,6 @@ final class PodDataCause implements PodCause {
         return detectRemoved(pod).or(() -> detectEmpty(pod)).or(() -> EmptyStartCause.detect(pod));
     }
 
-    /// etcd says so only if it has found no write-ahead log.
-    static boolean isEmpty(ObservedPod pod) {
-        return !pod.isHeld()
-                && pod.host().lastStart().find(WipedDataCause.BOOTSTRAPPED_LINE).isPresent();
-    }
-
     private static Optional<Finding> detectEmpty(ObservedPod pod) {
         return pod.host()
                 .lastStart()

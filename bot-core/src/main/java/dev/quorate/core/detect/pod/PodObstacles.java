@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 /// What would fight a plan that holds this pod and then deletes it. Rights and admission policies are not here,
 /// because the preflight check asks Kubernetes about them.
 public record PodObstacles(ObservedPod pod) {
+    /// For a member that neither a plan nor commands can replace.
+    public static final Remedy FOLLOW_MANUAL =
+            Remedy.byHand("Follow your chart's manual for one member, and keep a copy of its volume.");
+
     /// `why` is whole sentences.
     public record Obstacle(RefusalCode code, String why, Remedy remedy) {}
 
@@ -41,7 +45,42 @@ public record PodObstacles(ObservedPod pod) {
     /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
         var state = pod.isStranded() ? findLoneFounder() : findUnfitForJoin();
-        return state.or(() -> merge(listForJoin(), new PodRepairs(pod)::replace));
+        return state.or(() -> merge(listForReplacement(), () -> FOLLOW_MANUAL)).or(this::findRunningScripts);
+    }
+
+    /// The scripts could remove this member or delete its data, which a replacement gives up anyway. But on a lost
+    /// node, a hook may run much later, and remove the new member.
+    public List<Obstacle> listForReplacement() {
+        var all = new ArrayList<>(listForJoin());
+        if (!pod.isStranded()) {
+            all.removeAll(listScriptRisks());
+        }
+        return all;
+    }
+
+    /// For a recovery or a restore. Nobody joins a lone member. Without a quorum no hook can remove a member, and no
+    /// container may run in which an unknown one could be read.
+    public List<Obstacle> listForRebuild() {
+        var all = new ArrayList<>(listForJoin());
+        if (pod.set().replicas() == 1) {
+            findOrderedPolicy().ifPresent(all::remove);
+            findHidingService().ifPresent(all::remove);
+        }
+        if (pod.host().quorum().isEmpty()) {
+            PodRiskDetector.listScriptRisks(pod).stream()
+                    .filter(PodRiskDetector::isUnknownHook)
+                    .forEach(risk -> all.remove(toScriptObstacle(risk)));
+        }
+        return all;
+    }
+
+    private Optional<Obstacle> findRunningScripts() {
+        if (!pod.host().isUp()) {
+            return Optional.empty();
+        }
+        return listScriptRisks().stream()
+                .findFirst()
+                .map(risk -> new Obstacle(risk.code(), risk.why(), new PodRepairs(pod).holdBeforeReplacing()));
     }
 
     /// Returns what in the installation keeps the bot from restarting this pod, each with its own cure.
@@ -50,23 +89,29 @@ public record PodObstacles(ObservedPod pod) {
     }
 
     /// Returns what in the installation keeps the bot from making this pod a new member, each with its own cure.
-    public List<Obstacle> listForJoin() {
+    private List<Obstacle> listForJoin() {
         return list(
                 new JoinSettings(pod, listMembers()).listMisfits(),
                 List.of(findRollout(), findOrderedPolicy(), findHidingService()));
     }
 
-    /// A hold runs the preStop hook, and each new pod runs the scripts.
     private List<Obstacle> list(List<String> misfits, List<Optional<Obstacle>> others) {
-        var all = new ArrayList<Obstacle>();
-        var hook = new PreStopHook(pod);
-        for (var risk : PodRiskDetector.listScriptRisks(pod)) {
-            var cures = PodRiskDetector.isUnknownHook(risk) ? List.of(hook.resolveDoubt()) : risk.cures();
-            all.add(new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk.summary(), Remedy.of(cures)));
-        }
+        var all = new ArrayList<>(listScriptRisks());
         misfits.forEach(why -> all.add(toMisfit(why)));
         others.forEach(other -> other.ifPresent(all::add));
         return all;
+    }
+
+    /// A hold runs the preStop hook, and each new pod runs the scripts.
+    private List<Obstacle> listScriptRisks() {
+        return PodRiskDetector.listScriptRisks(pod).stream()
+                .map(this::toScriptObstacle)
+                .toList();
+    }
+
+    private Obstacle toScriptObstacle(Finding risk) {
+        var cures = PodRiskDetector.isUnknownHook(risk) ? List.of(new PreStopHook(pod).resolveDoubt()) : risk.cures();
+        return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk.summary(), Remedy.of(cures));
     }
 
     /// The members as they will be after a replacement.
@@ -132,7 +177,10 @@ public record PodObstacles(ObservedPod pod) {
                         "I have seen no fault in the data of " + pod.name() + ".",
                         remedy))
                 .or(() -> PodRiskDetector.detectDeletedClaim(pod)
-                        .map(loss -> new Obstacle(RefusalCode.DATA_AT_RISK, loss.summary(), repairs.replace())))
+                        .map(loss -> new Obstacle(
+                                RefusalCode.DATA_AT_RISK,
+                                loss.summary(),
+                                Remedy.of(repairs.giveUpClaim().map(List::of).orElse(loss.cures())))))
                 .or(this::findMissingPod);
     }
 
@@ -144,7 +192,9 @@ public record PodObstacles(ObservedPod pod) {
                             + ", so it would not create " + pod.name() + " again.",
                     Remedy.beforeAskingAgain("Set the size of the cluster in its chart.")));
         }
-        var isThere = pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld());
+        // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
+        var isThere =
+                pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || PodRepairs.hasLostData(pod));
         return isThere
                 ? Optional.empty()
                 : Optional.of(new Obstacle(

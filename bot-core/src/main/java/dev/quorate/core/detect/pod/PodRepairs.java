@@ -3,10 +3,8 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
@@ -23,43 +21,12 @@ public record PodRepairs(ObservedPod pod) {
     private static final String NO_QUORUM =
             "Without a quorum, any pod may have the newest data, and an empty one could start a new cluster.";
 
-    /// Makes the pod a new member. The guard and the doubts about the data are those of the plan on a host.
-    public Remedy replace() {
-        var host = pod.host();
-        var health = host.quorum().orElse(null);
-        if (health == null) {
-            return Remedy.diagnose().withCaution("A member can be replaced only while the cluster has a quorum.");
-        }
-        if (new DataLossCures(host).isDataInDoubt(health) && !isDivergent(health)) {
-            return Remedy.diagnose().withCaution("The other members may not have all of the cluster's data.");
-        }
-        var reason = findReasonNotToReplace();
-        if (reason.isPresent()) {
-            return reason.get();
-        }
-        // etcd adds no member while another is down, so those that have lost their data too leave first.
-        var removed = health.members().stream()
-                .filter(member -> member.isAt(host.address()) || (!health.healthy(member) && hasLostData(member)))
-                .toList();
-        var others = health.members().stream()
-                .filter(member -> !removed.contains(member))
-                .toList();
-        var via = pod.findHealthyPeer();
-        if (via.isEmpty() || !others.stream().allMatch(other -> other.voter() && health.healthy(other))) {
-            return Remedy.diagnose().withCaution("etcd adds a member only while all others are healthy voters.");
-        }
-        var script = new RejoinScript(pod, via.get(), health, removed);
-        return findObjectionToRemoval(health)
-                .or(() -> Optional.of(BotCommand.FREE_SPACE)
-                        .filter(_ -> health.isFull())
-                        .map(command -> Remedy.ofCommand("etcd adds no member while it is full.", command)))
-                .or(() -> PodRiskDetector.detectDeletedClaim(pod)
-                        .map(loss -> toRemedy(
-                                giveUpClaim().map(List::of).map(loss::withCures).orElse(loss))))
-                .or(() -> script.findMisfit()
-                        .map(why -> Remedy.byHand("I have no safe commands for " + pod.name() + ", because " + why
-                                + ". Follow your chart's manual for one member, and keep a copy of its volume.")))
-                .orElseGet(() -> Remedy.of(List.of(script.toCure(PodDataCause.isEmpty(pod)))));
+    /// For a member that runs, and whose scripts let it be replaced only once it is down.
+    public Remedy holdBeforeReplacing() {
+        return findObjectionToStop()
+                .map(PodRepairs::toRemedy)
+                .orElseGet(() -> Remedy.of(List.of(hold("Stop its etcd first. This keeps its data:")))
+                        .thenAskAgain());
     }
 
     /// Returns what to do instead, if the fault that was seen is not one that a new member would cure.
@@ -144,13 +111,8 @@ public record PodRepairs(ObservedPod pod) {
                         "rollout restart statefulset " + pod.set().name().name())));
     }
 
-    /// A command that stops a running etcd also runs its hook, so the person reads that first.
     private Remedy heedUnknownHook(Cure stop) {
-        var hook = new PreStopHook(pod);
-        var doubt = pod.host().isUp() ? hook.findDoubt() : Optional.<String>empty();
-        return doubt.map(words -> Remedy.of(List.of(hook.show(), stop.withPrefix("Go on only if it does not. ")))
-                        .withCaution(words))
-                .orElseGet(() -> Remedy.of(List.of(stop)));
+        return pod.host().isUp() ? new PreStopHook(pod).readBefore(stop) : Remedy.of(List.of(stop));
     }
 
     public Remedy remove() {
@@ -252,20 +214,6 @@ public record PodRepairs(ObservedPod pod) {
 
     private static Remedy toRemedy(Finding loss) {
         return Remedy.of(loss.cures()).withCaution(loss.summary());
-    }
-
-    /// A member that is down is outside every majority, so only one that answers can be proven to be the odd one.
-    private boolean isDivergent(ClusterHealth.Clear health) {
-        return new Copies(pod.seen(), health).lost().isEmpty()
-                && pod.host().member().stream()
-                        .anyMatch(member -> pod.seen().answeringAs(member.id()).isPresent()
-                                && health.isOutsideMajority(member.id()));
-    }
-
-    private boolean hasLostData(Member member) {
-        return ObservedPod.at(member.address(), pod.seen())
-                .filter(PodRepairs::hasLostData)
-                .isPresent();
     }
 
     static boolean hasLostData(ObservedPod other) {

@@ -1,8 +1,10 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.settings.ExecStartArguments;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,6 +65,14 @@ public record PreStopHook(ObservedPod pod) {
                         words,
                         "exec " + running.name() + " -c " + pod.template().container() + " -- cat " + file))
                 .orElseGet(() -> pod.kubectl(words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
+    }
+
+    /// A command that stops a running etcd also runs its hook, so the person reads an unknown one first.
+    Remedy readBefore(Cure stop) {
+        return findDoubt()
+                .map(words -> Remedy.of(List.of(show(), stop.withPrefix("Go on only if it does not. ")))
+                        .withCaution(words))
+                .orElseGet(() -> Remedy.of(List.of(stop)));
     }
 
     /// For a bot that has the Role for repairs.

@@ -49,9 +49,7 @@ public record RebuildObstacles(ClusterState seen) {
     }
 
     private Optional<PodObstacles.Obstacle> findInInstallation(ObservedPod pod) {
-        var all = pod.set().replicas() == 1
-                ? new PodObstacles(pod).listForRestart()
-                : new PodObstacles(pod).listForJoin();
+        var all = new PodObstacles(pod).listForRebuild();
         if (all.isEmpty()) {
             return Optional.empty();
         }
