@@ -114,7 +114,8 @@ public record ContainerVolumeScripts(Redactor redaction, String walDirectory) im
     @Override
     public CallOutcome change(ContainerShell shell, Action.OnHost action, Duration deadline) {
         return new HostActionRunner(redaction, walDirectory, true)
-                .run(action, Optional.empty(), new ContainerScriptRunner(shell), Deadline.after(deadline)).outcome();
+                .run(action, Optional.empty(), new ContainerScriptRunner(shell), Deadline.after(deadline))
+                .outcome();
     }
 
     private WalReader walReader(ContainerShell shell, String dataDirectory, Duration deadline) {

@@ -40,8 +40,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
 
     /// Runs the action, and then the observation in the same SSH command.
     Result run(Action.OnHost action, Optional<ScriptCommand> observation, ScriptRunner connection, Deadline deadline) {
-        var fault = validate(action)
-                .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateWalDirectory());
+        var fault = validate(action).or(() -> walDirectory.isEmpty() ? Optional.empty() : validateWalDirectory());
         if (fault.isPresent()) {
             return withoutObservation(refuseToSend(action, fault.get()));
         }
@@ -159,7 +158,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
                         .withInput(new ScriptCommand.FileInput(Path.of(file)));
             case Action.OnCertificates certificates -> CertificateScript.buildCommand(certificates);
             case PodAction.DiscardSnapshot(_, var restore) ->
-                ScriptCommand.of(HostScript.DISCARD_SNAPSHOT, restore.dataDirectory(), restore.snapshotName(), restore.token());
+                ScriptCommand.of(
+                        HostScript.DISCARD_SNAPSHOT, restore.dataDirectory(), restore.snapshotName(), restore.token());
             case PodAction _ -> throw new IllegalArgumentException("a pod is not reached over SSH");
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData restore -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(restore));
@@ -296,14 +296,15 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
     /// etcd's names, lists and tokens contain no blank and nothing that starts an option. In a pod, the token names
     /// a directory that is deleted, and the owner is not used.
     private Optional<String> validateRestore(Action.RestoreData restore) {
-        var isValid = (isInPod ? ScriptArguments.isNameSuffix(restore.token()) : ScriptArguments.isUser(restore.owner()))
-                && ScriptArguments.isEtcdTool(restore.program())
-                && ScriptArguments.isEtcdFlagValue(restore.memberName())
-                && ScriptArguments.isEtcdFlagValue(restore.initialCluster())
-                && ScriptArguments.isEtcdFlagValue(restore.token())
-                && (restore.fromAside().isPresent() || ScriptArguments.isSnapshotName(restore.snapshotName()))
-                && restore.bump() >= 0
-                && RestoredIdCalculator.computeIds(restore).isPresent();
+        var isValid =
+                (isInPod ? ScriptArguments.isNameSuffix(restore.token()) : ScriptArguments.isUser(restore.owner()))
+                        && ScriptArguments.isEtcdTool(restore.program())
+                        && ScriptArguments.isEtcdFlagValue(restore.memberName())
+                        && ScriptArguments.isEtcdFlagValue(restore.initialCluster())
+                        && ScriptArguments.isEtcdFlagValue(restore.token())
+                        && (restore.fromAside().isPresent() || ScriptArguments.isSnapshotName(restore.snapshotName()))
+                        && restore.bump() >= 0
+                        && RestoredIdCalculator.computeIds(restore).isPresent();
         return isValid
                 ? validateDataPath(restore.dataDirectory(), restore.fromAside().orElse(restore.snapshotName()))
                 : Optional.of("The member name, the member list or the cluster token of the restore is not valid");

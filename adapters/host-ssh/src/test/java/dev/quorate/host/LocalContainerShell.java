@@ -32,7 +32,9 @@ record LocalContainerShell(List<String> prefix, Tools tools) implements Containe
             Files.copy(Path.of(System.getenv().getOrDefault("QUORATE_BUSYBOX", "/bin/busybox")), busybox);
         }
         if (System.getProperty("user.name").equals("root")) {
-            new ProcessBuilder("chown", "-R", NAMELESS_USER, folder.toString()).start().waitFor();
+            new ProcessBuilder("chown", "-R", NAMELESS_USER, folder.toString())
+                    .start()
+                    .waitFor();
             prefix.addAll(List.of("setpriv", "--reuid=" + NAMELESS_USER, "--regid=" + NAMELESS_USER, "--clear-groups"));
         }
         if (tools == Tools.BUSYBOX) {
@@ -64,7 +66,9 @@ record LocalContainerShell(List<String> prefix, Tools tools) implements Containe
 
     /// Takes the PATH out of the script, or this machine would supply what BusyBox lacks.
     private String hideOtherPrograms(String word) {
-        return tools == Tools.BUSYBOX ? word.replace("status=none)", "status=none | sed 's|^PATH=[^;]*|PATH=/none|')") : word;
+        return tools == Tools.BUSYBOX
+                ? word.replace("status=none)", "status=none | sed 's|^PATH=[^;]*|PATH=/none|')")
+                : word;
     }
 
     private static void write(Input stdin, Process process) {

@@ -153,9 +153,12 @@ final class VolumeRebuildTest {
         var command = ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, path, "sent.db", Fingerprint.sha256(CONTENT));
         var runner = new ContainerScriptRunner(shell());
         var hanging = CompletableFuture.runAsync(
-                () -> runner.run(command.withInput(input), Deadline.after(DEADLINE.multipliedBy(3))), Thread.ofPlatform().daemon()::start);
-        Await.until("a part has arrived", () -> look().entries().stream()
-                .anyMatch(name -> data.resolve(name).toFile().length() > 0));
+                () -> runner.run(command.withInput(input), Deadline.after(DEADLINE.multipliedBy(3))),
+                Thread.ofPlatform().daemon()::start);
+        Await.until(
+                "a part has arrived",
+                () -> look().entries().stream()
+                        .anyMatch(name -> data.resolve(name).toFile().length() > 0));
 
         doTwice(send(CONTENT));
         assertThat(hanging).succeedsWithin(DEADLINE);
@@ -170,11 +173,15 @@ final class VolumeRebuildTest {
         var input = new ScriptRequests();
         ContainerShell impatient = (command, in, out, _) -> shell.run(command, in, out, Duration.ofSeconds(1));
         var earlier = List.of("sh", "-c", "exec 9< $0; echo; read -r _", path);
-        shell.run(earlier, input::writeTo, stdout -> {
-            assertThat(stdout.read()).isNotNegative();
-            assertThat(scripts.change(impatient, discard, DEADLINE)).isNotInstanceOf(CallOutcome.Done.class);
-            input.end();
-        }, DEADLINE);
+        shell.run(
+                earlier,
+                input::writeTo,
+                stdout -> {
+                    assertThat(stdout.read()).isNotNegative();
+                    assertThat(scripts.change(impatient, discard, DEADLINE)).isNotInstanceOf(CallOutcome.Done.class);
+                    input.end();
+                },
+                DEADLINE);
         assertThat(data.resolve("sent.db")).exists();
         doTwice(discard);
     }
@@ -188,7 +195,8 @@ final class VolumeRebuildTest {
     private RealMember startMember(boolean isWalApart) throws Exception {
         var wal = isWalApart ? path + "/wal" : "";
         scripts = scripts.withWalDirectory(wal);
-        return new RealMember(data, 1000, "--wal-dir=" + wal, "--strict-reconfig-check=false", "--election-timeout=3000");
+        return new RealMember(
+                data, 1000, "--wal-dir=" + wal, "--strict-reconfig-check=false", "--election-timeout=3000");
     }
 
     private static void runTool(List<String> arguments) throws Exception {
@@ -226,6 +234,8 @@ final class VolumeRebuildTest {
     }
 
     private void assertRefused(Action.OnHost action, String why) throws Exception {
-        assertThat(scripts.change(shell(), action, DEADLINE).toString()).startsWith("Refused").contains(why);
+        assertThat(scripts.change(shell(), action, DEADLINE).toString())
+                .startsWith("Refused")
+                .contains(why);
     }
 }

@@ -17,7 +17,13 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
     private static final Optional<CallOutcome> SEND = Optional.empty();
     private static final Optional<CallOutcome> DONE = Optional.of(new CallOutcome.Done(List.of()));
     private static final String START_OVER = ". Say `abort`, and then ask for the repair again.";
-    private static final Set<Class<?>> ON_VOLUME = Set.of(Action.SetAside.class, Action.PutBack.class, Action.CopyData.class, Action.CommitLog.class, Action.SendSnapshot.class, Action.RestoreData.class);
+    private static final Set<Class<?>> ON_VOLUME = Set.of(
+            Action.SetAside.class,
+            Action.PutBack.class,
+            Action.CopyData.class,
+            Action.CommitLog.class,
+            Action.SendSnapshot.class,
+            Action.RestoreData.class);
     private static final Set<String> ABOUT_TO_START = Set.of("", "ContainerCreating", "PodInitializing");
 
     /// `focus` names the plan's helper.
@@ -90,9 +96,9 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.StartInPod start -> requireHelper(target.helper()).or(() -> judgeStart(start));
             case PodAction.HoldLostPod hold ->
                 pod.uid().equals(hold.podUid()) ? (isHeld ? DONE : SEND) : refuseOtherPod();
-            case PodAction.RunRestoreTool run ->
-                requireHelper(target.helper()).or(() -> judgeTool(run));
-            case PodAction.DiscardSnapshot discard -> requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
+            case PodAction.RunRestoreTool run -> requireHelper(target.helper()).or(() -> judgeTool(run));
+            case PodAction.DiscardSnapshot discard ->
+                requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
             case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);
@@ -118,8 +124,11 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
 
     /// A tool that has failed is not run again, because it refuses the directory that it has left.
     private Optional<CallOutcome> judgeTool(PodAction.RunRestoreTool action) {
-        return pod.facts().repair().find(action.container())
-                .flatMap(tool -> tool.hasEnded() ? requireToolSucceeded(action.restore()).or(() -> DONE) : DONE);
+        return pod.facts()
+                .repair()
+                .find(action.container())
+                .flatMap(tool ->
+                        tool.hasEnded() ? requireToolSucceeded(action.restore()).or(() -> DONE) : DONE);
     }
 
     /// The files of a tool that was interrupted can look complete.
@@ -127,14 +136,20 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         var hasSucceeded = pod.findTool(restore)
                 .filter(tool -> tool.state() instanceof PodFacts.Exited exit && exit.code() == 0)
                 .isPresent();
-        return hasSucceeded ? SEND : requireToolIdle(restore).or(() -> refuse(restore.program() + " has not restored the snapshot in " + pod.name()));
+        return hasSucceeded
+                ? SEND
+                : requireToolIdle(restore)
+                        .or(() -> refuse(restore.program() + " has not restored the snapshot in " + pod.name()));
     }
 
     /// A container that cannot start must not block an abort. If it starts later, it finds no snapshot.
     private Optional<CallOutcome> requireToolIdle(Action.RestoreData restore) {
         return pod.findTool(restore)
-                .filter(tool -> tool.isRunning() || (tool.state() instanceof PodFacts.Waiting(var reason, _) && ABOUT_TO_START.contains(reason)))
-                .map(tool -> new CallOutcome.NotNow("the container " + tool.name() + " of " + pod.name() + " is still restoring the snapshot"));
+                .filter(tool -> tool.isRunning()
+                        || (tool.state() instanceof PodFacts.Waiting(var reason, _)
+                                && ABOUT_TO_START.contains(reason)))
+                .map(tool -> new CallOutcome.NotNow(
+                        "the container " + tool.name() + " of " + pod.name() + " is still restoring the snapshot"));
     }
 
     /// The volume is checked at a repetition too, because a deleted claim lasts until its pod is gone.

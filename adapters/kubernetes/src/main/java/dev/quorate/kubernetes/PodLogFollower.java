@@ -117,7 +117,10 @@ final class PodLogFollower implements JournalTail {
     /// A container whose program is not in the image has no log. The runtime's message is in its status.
     private void reportFailedStart(String container, JsonNode exit) {
         var message = Fields.text(exit.path("message"));
-        if (exit.path("exitCode").asInt() != 0 && !message.isBlank() && closed.getCount() > 0 && failedStarts.add(container)) {
+        if (exit.path("exitCode").asInt() != 0
+                && !message.isBlank()
+                && closed.getCount() > 0
+                && failedStarts.add(container)) {
             message.lines().forEach(line -> lines.accept(redaction.redactNext("Error: " + line)));
         }
     }

@@ -57,7 +57,8 @@ record PodObject(PodFacts facts, JsonNode json) {
     /// Returns the newest container that RunRestoreTool has added for this restore.
     Optional<PodRepairFacts.Ephemeral> findTool(Action.RestoreData restore) {
         return Fields.items(json.at("/spec/ephemeralContainers"))
-                .filter(one -> Fields.items(one.path("command")).anyMatch(word -> word.asText().equals(restore.stagingDirectory())))
+                .filter(one -> Fields.items(one.path("command"))
+                        .anyMatch(word -> word.asText().equals(restore.stagingDirectory())))
                 .reduce((_, later) -> later)
                 .flatMap(one -> facts.repair().find(one.path("name").asText()));
     }

@@ -59,8 +59,10 @@ final class PodLogFollowerTest {
 
     @Test
     void a_tool_that_has_failed_before_anybody_followed_it_says_why() {
-        api.put("pods/etcd-1", "{spec:{ephemeralContainers:[{name:'restore-1'}]}, status:{ephemeralContainerStatuses:"
-                + "[{name:'restore-1', state:{terminated:{exitCode:128, message:'etcdutl: not found'}}}]}}");
+        api.put(
+                "pods/etcd-1",
+                "{spec:{ephemeralContainers:[{name:'restore-1'}]}, status:{ephemeralContainerStatuses:"
+                        + "[{name:'restore-1', state:{terminated:{exitCode:128, message:'etcdutl: not found'}}}]}}");
         putLog("restore-1", "", FIRST);
         putLog("restore-1", SINCE, FIRST);
         try (var tail = follow("restore-1")) {

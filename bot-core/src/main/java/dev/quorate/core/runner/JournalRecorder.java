@@ -38,7 +38,8 @@ final class JournalRecorder implements AutoCloseable {
         if (!mark.isUndo() && unit.isPresent() && batcher.isEmpty()) {
             followedHost = effects.host();
             annotator = new PublishErrorAnnotator();
-            batcher = Optional.of(new JournalBatcher(hosts, followedHost.orElseThrow(), unit.get(), () -> spool.create(run)));
+            batcher = Optional.of(
+                    new JournalBatcher(hosts, followedHost.orElseThrow(), unit.get(), () -> spool.create(run)));
         }
     }
 

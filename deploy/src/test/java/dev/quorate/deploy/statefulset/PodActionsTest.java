@@ -29,8 +29,10 @@ final class PodActionsTest {
     private static final Action.SetAside SET_ASIDE = new Action.SetAside(HOST, DATA, "quorate-1");
     private static final PodAction RECREATE = new PodAction.RecreatePod(TARGET, peerUrl());
     private static final PodAction RELEASE = new PodAction.ReleasePod(TARGET);
-    private static final Action.OnHost SEND = new Action.SendSnapshot(HOST, "/saved.db", "0".repeat(64), DATA, "sent.db");
-    private static final Action.RestoreData RESTORE = new Action.RestoreData(HOST, DATA, "sent.db", "etcdutl", "", "etcd-1", "etcd-1=" + peerUrl(), "anew", peerUrl(), 0);
+    private static final Action.OnHost SEND =
+            new Action.SendSnapshot(HOST, "/saved.db", "0".repeat(64), DATA, "sent.db");
+    private static final Action.RestoreData RESTORE = new Action.RestoreData(
+            HOST, DATA, "sent.db", "etcdutl", "", "etcd-1", "etcd-1=" + peerUrl(), "anew", peerUrl(), 0);
     private static final PodAction TOOL = new PodAction.RunRestoreTool(TARGET, "restore-1", "etcd:usual", RESTORE);
     private static final PodAction DISCARD = new PodAction.DiscardSnapshot(TARGET, RESTORE);
 
@@ -64,7 +66,16 @@ final class PodActionsTest {
             pod.withObject("/metadata").put("uid", "next");
             pod.withObject("/spec").remove("ephemeralContainers");
         });
-        List.<Action.OnHost>of(planned, hold(), start(), SET_ASIDE, SEND, TOOL, RESTORE, DISCARD, new PodAction.HoldLostPod(TARGET, uid))
+        List.<Action.OnHost>of(
+                        planned,
+                        hold(),
+                        start(),
+                        SET_ASIDE,
+                        SEND,
+                        TOOL,
+                        RESTORE,
+                        DISCARD,
+                        new PodAction.HoldLostPod(TARGET, uid))
                 .forEach(action -> assertRefused(action, "not the pod that this plan has checked"));
         assertThat(List.of(api.act(RECREATE), api.act(RELEASE))).containsOnly(DONE);
         assertThat(api.sent).isEmpty();
@@ -99,11 +110,15 @@ final class PodActionsTest {
     @Test
     void beside_a_running_etcd_only_a_snapshot_comes_and_goes() {
         api.withHelper();
-        var onData = List.<Action.OnHost>of(new Action.PutBack(HOST, DATA, "old"), new Action.CopyData(HOST, DATA, "old"), new Action.CommitLog(HOST, DATA));
+        var onData = List.<Action.OnHost>of(
+                new Action.PutBack(HOST, DATA, "old"),
+                new Action.CopyData(HOST, DATA, "old"),
+                new Action.CommitLog(HOST, DATA));
         onData.forEach(action -> assertRefused(action, "is not held"));
         assertRefused(RESTORE, "is not held");
         assertThat(List.of(api.act(SEND), api.act(DISCARD))).containsOnly(DONE);
-        assertThat(api.scripts.ran).containsExactly("SendSnapshot in quorate-helper-1", "DiscardSnapshot in quorate-helper-1");
+        assertThat(api.scripts.ran)
+                .containsExactly("SendSnapshot in quorate-helper-1", "DiscardSnapshot in quorate-helper-1");
         assertThat(onData.stream().map(api.held()::act)).containsOnly(DONE);
     }
 
@@ -266,7 +281,12 @@ final class PodActionsTest {
     }
 
     private void reportTool(String state, Consumer<ObjectNode> details) {
-        api.report("restore-1", state).recorded.edit(POD, pod -> details.accept((ObjectNode) pod.at("/status/ephemeralContainerStatuses").findValue(state)));
+        api.report("restore-1", state)
+                .recorded
+                .edit(
+                        POD,
+                        pod -> details.accept((ObjectNode)
+                                pod.at("/status/ephemeralContainerStatuses").findValue(state)));
     }
 
     private void assertSentOnce(PodAction action, String request) {
