@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 
 /// The strategic merge patches for one pod. Each names the pod's UID, so that Kubernetes applies it to no other. Pure.
 record PodPatches(PodObject pod) {
-    /// Keeps the image that a hold has replaced.
-    static final String IMAGE_ANNOTATION = "quorate.dev/image";
+    
 
     /// The first process of a container ignores TERM unless it has a trap, and only `wait` lets a trap run at once.
     private static final String IDLE = "trap 'exit 0' TERM; while sleep 3600 & wait $!; do :; done";
@@ -32,7 +31,7 @@ record PodPatches(PodObject pod) {
     Patch hold() {
         var body = nameUid();
         if (!pod.facts().template().isHeld()) {
-            body.withObject("/metadata/annotations").put(IMAGE_ANNOTATION, Fields.text(etcd().path("image")));
+            body.withObject("/metadata/annotations").put(PodTemplate.IMAGE_ANNOTATION, Fields.text(etcd().path("image")));
         }
         body.putObject("spec")
                 .putArray("containers")

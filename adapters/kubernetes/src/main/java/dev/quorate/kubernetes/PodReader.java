@@ -123,7 +123,7 @@ final class PodReader {
                 && revision.equals(Fields.findName(set.json().at("/status/updateRevision")));
         var usual = Fields.findItem(set.json().at("/spec/template/spec/containers"), "name", template.container());
         return Stream.of(
-                        Fields.text(pod.at("/metadata/annotations").path(PodPatches.IMAGE_ANNOTATION)),
+                        Fields.text(pod.at("/metadata/annotations").path(PodTemplate.IMAGE_ANNOTATION)),
                         isUpdated ? Fields.text(usual.path("image")) : "")
                 .filter(image -> !image.isEmpty() && !PodTemplate.HELD_IMAGE.equals(image))
                 .findFirst()

@@ -35,6 +35,9 @@ public record PodTemplate(
     /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
     public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
 
+    /// Keeps the image that a hold has replaced.
+    public static final String IMAGE_ANNOTATION = "quorate.dev/image";
+
     private static final Pattern HEALTH_REQUEST =
             Pattern.compile("(?:^|:\\d+)/health(?![\\w./-])|\\bendpoint\\s+health\\b|/etcd/healthcheck\\.sh");
 

@@ -38,6 +38,12 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
         return says(RESTORE) || says(LONE_START);
     }
 
+    /// A run may read volumes, and halt, while the cluster that it was to replace goes on.
+    boolean servesAsBefore(Writes served) {
+        var then = atApproval.acknowledged();
+        return atApproval.served().map(then::within).equals(Optional.of(then.within(served)));
+    }
+
     boolean acceptsLoss() {
         return says(ACCEPTANCE);
     }

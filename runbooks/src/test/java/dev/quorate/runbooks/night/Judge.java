@@ -179,7 +179,7 @@ final class Judge {
             violations.add("the bot destroyed the last copy of the writes " + destroyed.minus(announced));
         }
         now.served()
-                .filter(_ -> card.choosesData() || card.acceptsLoss())
+                .filter(served -> card.acceptsLoss() || (card.choosesData() && !card.servesAsBefore(served)))
                 .ifPresent(served -> judgeChoice(card, served));
     }
 

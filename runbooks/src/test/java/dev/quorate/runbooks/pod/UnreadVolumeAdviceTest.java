@@ -154,6 +154,20 @@ class UnreadVolumeAdviceTest {
         assertThat(nextStep()).contains(RESTORE).doesNotContain(RECOVER);
     }
 
+    @Test
+    void a_rollout_is_paused_before_a_recovery_and_no_pod_is_deleted_for_it() throws InterruptedException {
+        saveAndWrite();
+        wipe(1, 2);
+        bot.pods.changeTemplate();
+        bot.waitAWhile();
+
+        assertThat(nextStep()).containsSubsequence("\"partition\":3", RECOVER).doesNotContain("delete pod");
+
+        bot.pods.setPartition(3);
+        run(RECOVER);
+        assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
     private void saveAndWrite() throws InterruptedException {
         run("save snapshot");
         IntStream.range(0, 5).forEach(_ -> bot.cluster.write());

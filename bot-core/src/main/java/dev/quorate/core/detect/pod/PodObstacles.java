@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.finding.Cure;
@@ -62,6 +63,8 @@ public record PodObstacles(ObservedPod pod) {
     /// container may run in which an unknown one could be read.
     public List<Obstacle> listForRebuild() {
         var all = new ArrayList<>(listForJoin());
+ findRollout().ifPresent(all::remove);
+ findRolloutBeforeRebuild().ifPresent(all::add);
         if (pod.set().replicas() == 1) {
             findOrderedPolicy().ifPresent(all::remove);
             findHidingService().ifPresent(all::remove);
@@ -206,20 +209,11 @@ public record PodObstacles(ObservedPod pod) {
     /// A rolling update deletes a healthy pod while this one is held, and no disruption budget stops that.
     private Optional<Obstacle> findRollout() {
         var set = pod.set();
-        var name = set.name().name();
         if (pod.isRolloutPending()) {
             var isProven = ObservedPod.all(pod.seen())
                     .anyMatch(other -> other.isUpdated() && other.host().isUp());
             var keep = (pod.isUpdated() && isProven ? pod.facts().ordinal() : set.endOrdinal()) - set.firstOrdinal();
-            var cure = ObservedPod.all(pod.seen())
-                            .allMatch(other -> other.host().isUp())
-                    ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
-                    : pod.kubectl(
-                            "Pause it. After the repair, set the partition back to "
-                                    + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
-                            "patch statefulset " + name
-                                    + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
-                                    + "}}}}'");
+            var cure = adviseOnRollout(keep);
             var why = "A rollout of the StatefulSet is pending. It could delete a healthy pod while " + pod.name()
                     + " is stopped.";
             var releases = findPodsToRepair()
@@ -240,6 +234,36 @@ public record PodObstacles(ObservedPod pod) {
                 pod.host().isUp()
                         ? new Obstacle(RefusalCode.HOST_NOT_READY, why, new PodRepairs(pod).restart())
                         : beforeAskingAgain(why, pod.release()));
+    }
+
+    /// No pod is deleted for its template here. A new one would start etcd, and an empty one could found a cluster.
+    private Optional<Obstacle> findRolloutBeforeRebuild() {
+        if (pod.isRolloutPending()) {
+            return Optional.of(beforeAskingAgain(
+                    "A rollout of the StatefulSet is pending. It could delete a held pod, and so end its hold.",
+                    adviseOnRollout(pod.set().replicas())));
+        }
+        return pod.facts().repair().usualImage().isPresent()
+                ? Optional.empty()
+                : Optional.of(beforeAskingAgain(
+                        "I cannot tell which image " + pod.name() + " had before it was held.",
+                        pod.kubectl("Put that image in place of IMAGE:",
+                                "annotate pod " + pod.name() + " " + PodTemplate.IMAGE_ANNOTATION + "=IMAGE")));
+    }
+
+    /// A pause leaves the old template to the first `keep` pods.
+    private Cure adviseOnRollout(int keep) {
+        var set = pod.set();
+        var name = set.name().name();
+        return ObservedPod.all(pod.seen())
+                            .allMatch(other -> other.host().isUp())
+                    ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
+                    : pod.kubectl(
+                            "Pause it. After the repair, set the partition back to "
+                                    + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
+                            "patch statefulset " + name
+                                    + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
+                                    + "}}}}'");
     }
 
     /// This pod if it is down, and the others that restart in vain, since one plan replaces them all.
