@@ -140,6 +140,21 @@ final class PlanScriptTest {
     }
 
     @Test
+    void logsInWhereverItRunsEtcdctl() throws IOException {
+        var cluster = wipeTwo();
+        cluster.etcd.logInAs("root");
+        store("etcd-0", "500");
+
+        assertThat(run(cluster, RECOVER, "my $ecret"))
+                .containsOnlyOnce("Password")
+                .contains("Done");
+        assertThat(Files.readAllLines(folder.resolve("calls")))
+                .filteredOn(call -> call.contains("etcdctl"))
+                .isNotEmpty()
+                .allMatch(call -> call.contains("--key=/tls/tls.key --user=root:my $ecret "));
+    }
+
+    @Test
     void holdsNoPodIfTheSurvivorIsEmpty() throws IOException {
         assertThat(run(wipeTwo(), RECOVER, "lose")).contains("etcd-0 has no data");
         assertThat(folder.resolve("calls")).content().doesNotContain("set image");

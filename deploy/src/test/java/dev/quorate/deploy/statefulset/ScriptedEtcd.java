@@ -74,6 +74,11 @@ final class ScriptedEtcd implements SnapshotReader {
         vitals = new Vitals(Credentials.NONE, new Contact.Unresolved("etcd-0.etcd"), Optional.empty(), List.of());
     }
 
+    void logInAs(String user) {
+        var own = new Credentials(Optional.empty(), Optional.empty(), Optional.of(user));
+        vitals = new Vitals(own, Vitals.NONE.clientPort(), Optional.empty(), List.of());
+    }
+
     void start(String pod) {
         silences.remove(pod);
     }

@@ -41,11 +41,12 @@ final class PlanScript {
         defineFunctions();
         tryRights();
         for (var step : plan.steps()) {
-            
+
             if (step.before() instanceof PodCheck.HasClusterData learner) {
- learner.quota().ifPresent(quota -> requireQuota(podAt(learner.pod().host()), quota));
-}
-act(step.action());
+                learner.quota()
+                        .ifPresent(quota -> requireQuota(podAt(learner.pod().host()), quota));
+            }
+            act(step.action());
             volumes.require(step.after());
             if (step.after() instanceof PodCheck check) {
                 await(check);
@@ -54,7 +55,7 @@ act(step.action());
         return script;
     }
 
-    /// The first argument of each function is a pod. A new container gets etcd's user, also if only its image names it.
+    /// The first argument of each function is a pod. A new container gets the user that etcd has.
     private void defineFunctions() {
         var target = firstTarget();
         var isEtcd = "select(.name == \"" + target.container() + "\")";
@@ -77,7 +78,8 @@ act(step.action());
             script.askPassword(via);
         }
         plan.actions(PodAction.RecreatePod.class)
-                .forEach(one -> script.add("q_kubectl delete --dry-run=server pod/" + one.pod().name()));
+                .forEach(one -> script.add(
+                        "q_kubectl delete --dry-run=server pod/" + one.pod().name()));
     }
 
     private void act(Action action) {
@@ -87,24 +89,31 @@ act(step.action());
             case Action.OnHost onPod -> Commands.forPodScript(plan, onPod).forEach(script::add);
             // A preStop hook may have removed the member already.
             case Action.RemoveMember(var id) ->
-                script.add("q_etcdctl member remove " + id + " || q_etcdctl member list | awk '/^" + id + ",/ {exit 1}'");
+                script.add(
+                        "q_etcdctl member remove " + id + " || q_etcdctl member list | awk '/^" + id + ",/ {exit 1}'");
             case Action.AddLearner(var url) ->
-                script.add("q_retry q_etcdctl member add " + podAt(url.address()).memberName()
-                        + " --learner --peer-urls=" + Formats.quoteForShell(url.toString()));
+                script.add(
+                        "q_retry q_etcdctl member add " + podAt(url.address()).memberName() + " --learner --peer-urls="
+                                + Formats.quoteForShell(url.toString()));
             // etcd refuses until the learner has caught up.
             case Action.Promote _ -> script.add("q_retry q_etcdctl member promote \"$q_id\"");
             case Action.DisarmAlarms _, Action.DisarmCorrupt _, Action.DisarmNoSpace _ ->
                 script.add("q_retry q_etcdctl alarm disarm");
             // The old data stays on the volumes, and a leader that leaves costs one election.
             case Action.Look _, Action.SaveSnapshot _, Action.MoveLeader _ -> {}
-            case Action.AddVoter _, Action.RemoveAdded _, Action.UpdatePeerUrl _, Action.Compact _, Action.Defragment _ -> {
- throw new IllegalArgumentException("no repair of a pod has the action " + action);
-}
+            case Action.AddVoter _,
+                    Action.RemoveAdded _,
+                    Action.UpdatePeerUrl _,
+                    Action.Compact _,
+                    Action.Defragment _ -> {
+                throw new IllegalArgumentException("no repair of a pod has the action " + action);
+            }
         }
     }
 
-    /// force-new-cluster drops the uncommitted end of the log, but keeps what the database has applied from it. So etcd
-    /// must take a snapshot, which joiners get in place of that log. `alarm list` goes through Raft, and so causes one.
+    /// force-new-cluster drops the uncommitted end of the log, but keeps what the database has applied from it.
+    /// So etcd must take a snapshot, which joiners get in place of that log. `alarm list` goes through Raft, and
+    /// so causes one.
     private void startAlone(PodAction.StartInPod start) {
         script.add(
                 "q_snap() { q_sh " + via.name() + " 'ls " + via.dataDirectory()
@@ -122,7 +131,8 @@ act(step.action());
         var function = action.host().equals(via.host().address()) ? "q_etcdctl" : "q_learner";
         Commands.forPodScript(plan, action).forEach(script::add);
         script.defineEtcdctl(function, podAt(action.host()), action.pod().container())
-                .addOnce("q_answers() { q_said=$(\"$1\" member list 2>&1) || { echo \"$q_said\"; [[ $q_said = *etcdserver:* ]]; }; }")
+                .addOnce("q_answers() { q_said=$(\"$1\" member list 2>&1) || { echo \"$q_said\"; [[ $q_said ="
+                        + " *etcdserver:* ]]; }; }")
                 .add("q_retry q_answers " + function);
     }
 
@@ -142,22 +152,30 @@ act(step.action());
                                 + " && q_sh \"$1\" \"tr -d '\\\\0' <$3/member/snap/db | grep -qF $q_id\"; }")
                         .add("q_retry q_joined " + name + " " + pod.memberName() + " " + pod.dataDirectory());
             case PodCheck.Ready _ -> script.add("q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + name);
-            case PodCheck.HoldSet _, PodCheck.Discarded _, PodCheck.Recreated _, PodCheck.Released _, PodCheck.ScriptEnded _,
-                    PodCheck.Abandoned _, PodCheck.HasNewVolume _ -> {}
+            case PodCheck.HoldSet _,
+                    PodCheck.Discarded _,
+                    PodCheck.Recreated _,
+                    PodCheck.Released _,
+                    PodCheck.ScriptEnded _,
+                    PodCheck.Abandoned _,
+                    PodCheck.HasNewVolume _ -> {}
         }
     }
 
     /// The learner has joined with its quota turned off.
     private void requireQuota(ObservedPod pod, long quota) {
         script.add("q_sh " + pod.name() + " 'test $(stat -c %s " + pod.dataDirectory() + "/member/snap/db) -lt " + quota
-                + "' || { echo '" + pod.name() + " has outgrown its quota, and its restart would block all writes. Raise quota-backend-bytes first.'; exit 1; }");
+                + "' || { echo '" + pod.name()
+                + " has outgrown its quota, and its restart would block all writes. Raise quota-backend-bytes"
+                + " first.'; exit 1; }");
     }
 
     /// Before Kubernetes 1.34, nothing tells whether kubelet has seen the change.
     private void awaitHold(ObservedPod pod) {
         script.addOnce("q_stopped() { sleep 5; q_retry q_pod \"$1\" '(.status.observedGeneration //"
                         + " .metadata.generation) == .metadata.generation and all(.status | .containerStatuses[],"
-                        + " .ephemeralContainerStatuses[]? | select(.name | test(\"^(" + pod.template().container()
+                        + " .ephemeralContainerStatuses[]? | select(.name | test(\"^("
+                        + pod.template().container()
                         + "$|" + PodRepairFacts.JOIN_PREFIX + ")\")); .state.running == null)'; }")
                 .add("q_stopped " + pod.name());
     }
