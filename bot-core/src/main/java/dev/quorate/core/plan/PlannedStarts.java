@@ -69,9 +69,15 @@ public record PlannedStarts(Plan plan) {
         }
         // A majority that served when the plan was made is put back as it was, without the copy that it lacked then.
         var served = ClusterId.parse(plan.fingerprint().facts().getOrDefault("cluster", ""));
+        var downPods = plan.start().seats().stream()
+                .filter(seat -> !seat.healthy())
+                .map(Arithmetic.Seat::address)
+                .filter(host -> plan.podOn(host).isPresent());
         return forward.forRecoveryUndo(
                 served.or(() -> forward.cluster().filter(_ -> !plan.makesItAnew())),
-                served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of());
+                served.isPresent()
+                        ? Stream.concat(plan.survivor().stream(), downPods).collect(Collectors.toSet())
+                        : Set.of());
     }
 
     private StartRequest buildRequest(int number, Action action, StartRequest.Pending pending) {
@@ -145,10 +151,13 @@ public record PlannedStarts(Plan plan) {
                     .forEach(step -> step.effects().host().ifPresent(hosts::remove));
         }
         if (kind == Kind.RESTORED) {
-// The pods that join a restored one keep their old data until then.
-plan.fingerprint().hosts().stream().filter(host -> plan.podOn(host).isPresent() && !plan.founders().contains(host)).forEach(hosts::add);
-}
-return hosts;
+            // The pods that join a restored one keep their old data until then.
+            plan.fingerprint().hosts().stream()
+                    .filter(host ->
+                            plan.podOn(host).isPresent() && !plan.founders().contains(host))
+                    .forEach(hosts::add);
+        }
+        return hosts;
     }
 
     private static Optional<String> findDataCopy(List<Step> done, Address host) {

@@ -109,20 +109,30 @@ public sealed interface PodCheck extends Check {
         }
     }
 
-    /// This file is not in the data directory, or the pod whose helper could delete it is gone.
-record Discarded(PodTarget pod, String file) implements PodCheck {
-@Override
-public String words() { return file + " is deleted in " + pod.name(); }
+    /// Neither this file nor a part of it is in the data directory, or the pod whose helper could delete it is gone.
+    record Discarded(PodTarget pod, String file) implements PodCheck {
+        @Override
+        public String words() {
+            return file + " is deleted in " + pod.name();
+        }
 
-@Override
-public Verdict on(ClusterState seen) {
-return check(pod, seen, facts -> hasHelper(pod, facts) && facts.liveUid().isPresent()
- ? VerdictFactory.checkDataDir(seen, pod.host(), data -> data.entries().contains(file) ? Verdict.not(file + " is still there") : Verdict.holds(words()))
- : Verdict.holds("the pod to which I sent " + file + " is gone"));
-}
-}
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> hasHelper(pod, facts) && facts.liveUid().isPresent()
+                            ? VerdictFactory.checkDataDir(
+                                    seen,
+                                    pod.host(),
+                                    data -> data.entries().stream().anyMatch(entry -> entry.contains(file))
+                                            ? Verdict.not(file + " is still there")
+                                            : Verdict.holds(words()))
+                            : Verdict.holds("the pod to which I sent " + file + " is gone"));
+        }
+    }
 
-/// The learner in the held pod has all that the cluster had when it joined, so a restart interrupts no transfer.
+    /// The learner in the held pod has all that the cluster had when it joined, so a restart interrupts no transfer.
     /// With a `quota`, its database also fits that.
     ///
     /// Its answer proves that. But a learner that has received a snapshot often answers only seven seconds later,

@@ -84,7 +84,8 @@ public sealed interface VolumeCheck extends Check {
 
         private Verdict checkCopy(ClusterState seen, HostView.WalIdentity wal, DatabaseEnd database, Copy copy) {
             if (!wal.cluster().equals(cluster)) {
-                return halt("the data on " + host + " belongs to cluster " + wal.cluster() + ", not to " + cluster);
+                return halt("the data on " + host + " belongs to cluster " + wal.cluster()
+                        + ", which the card did not name");
             }
             if (copy.isEmpty() || copy.timeline() == Copy.Timeline.CURRENT) {
                 return halt(host + " has " + copy.words() + ", and none of the data that the cluster has lost");

@@ -129,7 +129,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
                         && step.effects().stops()
                         && !hasServed
                         && !(seen.health() instanceof ClusterHealth.Clear)
-                ? new Harmful("there is no quorum, and the hold protects the data of " + pod.name())
+                ? new Harmful("there is no quorum")
                 : new Harmless();
     }
 

@@ -815,7 +815,7 @@ class CheckTest {
     static Stream<Arguments> pods() {
         var covered = new DataCheck.Covered(HOST);
         return Stream.concat(
-                PodCheckRows.all(),
+                Stream.concat(PodCheckRows.all(), PodCheckRows.ofRebuild()),
                 Stream.of(
                         row("covered", covered, data(41).gone(2), "holds", "has all its data"),
                         row("not covered", covered, data(298).gone(2), "never", "revision 298")));

@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
@@ -62,6 +63,43 @@ final class PodCheckRows {
                 Arguments.of("new volume", hasNewVolume, usual("new", ENDED), "holds", "a new volume"),
                 Arguments.of("not set up", hasNewVolume, usual("new", WAITS), "not", "waits"),
                 Arguments.of("old volume", hasNewVolume, usual("old", RUNS), "not", "runs"));
+    }
+
+    static Stream<Arguments> ofRebuild() {
+        var completed = new PodCheck.Completed(POD, POD.helper());
+        var succeeded = new PodFacts.Exited(0, "Completed", Scene.AT, Scene.AT);
+        var discarded = new PodCheck.Discarded(POD, "snapshot.db");
+        var source = new VolumeCheck.UsableSource(POD.host(), Scene.CLUSTER, 50);
+        var nothingNewer = new VolumeCheck.NothingNewer(List.of(POD.host()), Optional.of(Scene.CLUSTER), 50);
+        var space = new VolumeCheck.EnoughSpace(Optional.empty(), List.of(POD.host()), 1L << 50);
+        var withPart = held(true, ENDED, helper(RUNS)).host(2, host -> host.entries.add(".snapshot.db.x.part"));
+        return Stream.of(
+                Arguments.of("hold set", new PodCheck.HoldSet(POD), held(false, RUNS), "holds", "cannot start"),
+                Arguments.of("no hold", new PodCheck.HoldSet(POD), usual("old", RUNS), "not", "runs"),
+                Arguments.of("tool done", completed, held(true, ENDED, helper(succeeded)), "holds", "has succeeded"),
+                Arguments.of("tool runs", completed, held(true, ENDED, helper(RUNS)), "not", "runs"),
+                Arguments.of("tool failed", completed, held(true, ENDED, helper(ENDED)), "never", "the code 1"),
+                Arguments.of("half an upload", discarded, withPart, "not", "still there"),
+                Arguments.of("no upload", discarded, held(true, ENDED, helper(RUNS)), "holds", "is deleted"),
+                Arguments.of("as promised", source, stored(50, 0, false), "holds", "revision 50"),
+                Arguments.of("the rest is in its log", source, stored(48, 2, false), "holds", "between 48 and 50"),
+                Arguments.of("behind", source, stored(48, 1, false), "never", "has had revision 50"),
+                Arguments.of("founded again", source, stored(1, 60, false), "never", "none of the data"),
+                Arguments.of("learner", source, stored(50, 0, true), "never", "voting member"),
+                Arguments.of("source unread", source, held(true, ENDED), "not", "cannot read"),
+                Arguments.of("same", nothingNewer, stored(50, 0, false), "holds", "no data after"),
+                Arguments.of("newer", nothingNewer, stored(51, 0, false), "never", "revision 51"),
+                Arguments.of("rival unread", nothingNewer, held(true, ENDED), "not", "cannot read"),
+                Arguments.of("too small", space, held(true, ENDED), "not", "Enlarge its claim"));
+    }
+
+    /// Its log has `unapplied` entries after those of its database.
+    private static Scene stored(long revision, long unapplied, boolean isLearner) {
+        var members = List.of(new StoredMembers.One(Scene.id(2), isLearner, ""));
+        return held(true, ENDED).silent(2).host(2, host -> {
+            host.end = Optional.of(new LogEnd(2, 100 + unapplied, 100, 0, false));
+            host.database = Optional.of(new DatabaseEnd(revision, 100).withMembers(members));
+        });
     }
 
     /// The log on the volume is that of `owner`, and the database lists only the member `listed`.

@@ -154,14 +154,12 @@ final class PodCausesTest {
         cluster.etcd.silence(Silence.REFUSED, "etcd-0");
         cluster.etcd.silence(Silence.REFUSED, "etcd-2");
 
-        assertThat(findObjectionToStart(cluster.observe()))
-                .containsInstanceOf(StartVerdict.Unsafe.class);
+        assertThat(findObjectionToStart(cluster.observe())).containsInstanceOf(StartVerdict.Unsafe.class);
     }
 
     @Test
     void startsNoMemberBesideASilentPodWhoseLogShowsNoElection() {
-        assertThat(findObjectionToStart(silenceOlderPods().observe()))
-                .containsInstanceOf(StartVerdict.Unknown.class);
+        assertThat(findObjectionToStart(silenceOlderPods().observe())).containsInstanceOf(StartVerdict.Unknown.class);
     }
 
     private static RecordedCluster silenceOlderPods() {
@@ -334,7 +332,8 @@ final class PodCausesTest {
                                 "0/4 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."));
     }
 
-private static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
-return EmptyStartCause.findObjectionToStart(StartRequest.toRejoin(seen.addresses().getFirst(), seen), seen);
-}
+    private static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
+        return EmptyStartCause.findObjectionToStart(
+                StartRequest.toRejoin(seen.addresses().getFirst(), seen), seen);
+    }
 }

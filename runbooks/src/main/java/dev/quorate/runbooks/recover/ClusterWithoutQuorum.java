@@ -41,11 +41,25 @@ import java.util.stream.Stream;
 
 /// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
 /// and on those that hold one of its logs. A member list says which of them vote, where one is known.
-public record ClusterWithoutQuorum(ClusterState seen) {
+public final class ClusterWithoutQuorum {
     private static final int PEER_PORT = 2380;
 
     /// Hosts in a peer URL that other members cannot reach. A restored v2 backup advertises such a URL.
     private static final Set<String> UNROUTABLE_HOSTS = Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
+
+    private final ClusterState seen;
+
+    /// Found once, because for a pod that takes a search through its log.
+    private final List<SurvivingMember> hostsWithWal;
+
+    public ClusterWithoutQuorum(ClusterState seen) {
+        this.seen = seen;
+        hostsWithWal = findHostsWithWal();
+    }
+
+    ClusterState seen() {
+        return seen;
+    }
 
     /// Returns the hosts that have an endpoint or hold a log. A proxy at an endpoint is not a member.
     List<Address> memberHosts() {
@@ -125,16 +139,18 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     String describeSurvivors() {
-        var all = survivors();
-        if (all.stream().allMatch(SurvivingMember::isUnread)) {
-            return "There may be data on " + Amounts.list(SurvivingMember.hostsOf(all)) + ".";
-        }
-        return all.stream()
+        var read = survivors().stream().filter(one -> !one.isUnread()).toList();
+        var unread = SurvivingMember.hostsOf(
+                survivors().stream().filter(SurvivingMember::isUnread).toList());
+        var found = read.stream()
                 .map(SurvivingMember::describe)
                 .collect(Collectors.joining(
                         "; ",
-                        all.size() == 1 ? "I found data on one host: " : "I found data on these hosts, newest first: ",
+                        read.size() == 1 ? "I found data on one host: " : "I found data on these hosts, newest first: ",
                         "."));
+        return unread.isEmpty()
+                ? found
+                : "I have not read the data on " + Amounts.list(unread) + "." + (read.isEmpty() ? "" : " " + found);
     }
 
     boolean hasSplitBrain() {
@@ -168,6 +184,10 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
     List<SurvivingMember> hostsWithWal() {
+        return hostsWithWal;
+    }
+
+    private List<SurvivingMember> findHostsWithWal() {
         var expected = expectedClusterId();
         var all = seen.hosts().stream()
                 .flatMap(host -> Launcher.of(host, seen).stream())

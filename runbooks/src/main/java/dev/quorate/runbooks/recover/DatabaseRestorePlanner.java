@@ -93,7 +93,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Plan plan(List<Step> stopSteps, NewClusterSteps newCluster, Genesis genesis, List<Step> joins) {
         var all =
                 Stream.concat(Stream.of(chosen.place()), otherHosts().stream()).toList();
-        var steps = new ArrayList<>(new VolumeSteps(ask, cluster).prepare(Optional.empty(), source().bytes()));
+        var steps = new ArrayList<Step>();
         stopSteps.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
         var emptied = cluster.isStatefulSet() ? newCluster.places() : all.reversed();

@@ -87,8 +87,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Plan plan(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
-        var steps = new ArrayList<>(volumes().prepare(Optional.of(chosenHost()), 0));
-        steps.addAll(stopSteps());
+        var steps = new ArrayList<>(stopSteps());
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
         steps.add(lone.copyDataStep());
         if (isEtcd2()) {
@@ -121,10 +120,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private List<Step> stopSteps() {
-        return findSplitRecovery()
+        var stops = findSplitRecovery()
                 .map(this::stopSidesSteps)
                 .or(() -> StaleMajority.find(ask, cluster).map(this::stopMajoritySteps))
                 .orElseGet(this::stopAllSteps);
+        return Stream.concat(volumes().addHelpers().stream(), stops.stream()).toList();
     }
 
     private Optional<SplitBrainRecovery> findSplitRecovery() {
@@ -132,7 +132,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private List<Step> stopSidesSteps(SplitBrainRecovery side) {
-        var steps = new ArrayList<>(side.stopSteps(ask, chosen, hostsToDisable()));
+        var steps = new ArrayList<>(spaceSteps());
+        steps.addAll(side.stopSteps(ask, chosen, hostsToDisable()));
         steps.addAll(compareSteps(List.of()));
         return steps;
     }
@@ -149,12 +150,16 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), rivals), 120));
     }
 
+    private List<Step> spaceSteps() {
+        return volumes().verifySpace(Optional.of(chosenHost()), 0);
+    }
+
     private VolumeSteps volumes() {
         return new VolumeSteps(ask, cluster);
     }
 
     private List<Step> stopAllSteps() {
-        var steps = new ArrayList<>(stopOthersSteps());
+        var steps = new ArrayList<>(stopSteps(otherHosts()));
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
         steps.addAll(volumes().verifySource(chosen));
         // The check compares revisions. What the other side of a break loses is on the card.
@@ -163,6 +168,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .map(SurvivingMember::address)
                 .toList();
         steps.addAll(compareSteps(rivals));
+        steps.addAll(spaceSteps());
         return steps;
     }
 
@@ -182,17 +188,29 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         steps.add(VerifySteps.waitUntil(
                 ask, "Verify that the cluster still lacks the data of " + chosenHost(), reason, 120));
         steps.addAll(volumes().verifySource(chosen));
-        steps.addAll(stopOthersSteps());
+        // A pod that is down may have still more, which must be known before the outage begins.
+        var downPods = otherHosts().stream()
+                .filter(place -> cluster.isStatefulSet() && !cluster.seen().isServingAt(place.address()))
+                .toList();
+        downPods.forEach(pod -> steps.add(pod.stopWithUniqueData(new Check.Anything())));
+        if (!downPods.isEmpty()) {
+            steps.addAll(compareSteps(allies));
+        }
+        steps.addAll(spaceSteps());
+        steps.addAll(stopSteps(
+                otherHosts().stream().filter(place -> !downPods.contains(place)).toList()));
         steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, reason, 120));
-        steps.addAll(compareSteps(allies));
+        if (downPods.isEmpty()) {
+            steps.addAll(compareSteps(allies));
+        }
         return steps;
     }
 
-    private List<Step> stopOthersSteps() {
+    private List<Step> stopSteps(List<Launcher> others) {
         var steps = new ArrayList<Step>();
         ClusterWithoutQuorum.machinesAmong(cluster.sortEmptyFirst(hostsToDisable()))
                 .forEach(place -> steps.add(HostSteps.disableUnit(place, Risk.DISASTER)));
-        cluster.sortEmptyFirst(otherHosts()).forEach(place -> steps.add(place.stopForRebuild(new Check.Anything())));
+        cluster.sortEmptyFirst(others).forEach(place -> steps.add(place.stopForRebuild(new Check.Anything())));
         return steps;
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -108,6 +109,22 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
 
     private Optional<Refusal> checkPods() {
         var seen = cluster.seen();
+        var confirmed = ObservedPod.all(seen)
+                .map(ObservedPod::facts)
+                .filter(pod -> pod.isReady()
+                        && pod.template()
+                                .findProbe(PodTemplate.KubeletProbe.Kind.READINESS)
+                                .filter(PodTemplate.KubeletProbe::needsQuorum)
+                                .isPresent())
+                .count();
+        if (seen.answered().isEmpty() && 2 * confirmed > cluster.voterCount()) {
+            return Optional.of(refusals.refuse(
+                    RefusalCode.HAS_QUORUM,
+                    "No member answers me, but most pods pass a readiness probe that needs a quorum.",
+                    Remedy.beforeAskingAgain(
+                            "If clients work, stop nothing, and check my way to etcd's client ports. Otherwise"
+                                    + " wait until the pods are no longer ready.")));
+        }
         return ObservedPod.all(seen)
                 .filter(ObservedPod::canRunHelper)
                 .flatMap(pod -> BlockingFindings.findHostBlocker(pod.host().address(), seen).stream())

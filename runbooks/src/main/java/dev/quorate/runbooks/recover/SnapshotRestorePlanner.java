@@ -67,8 +67,14 @@ record SnapshotRestorePlanner(
         var places = newCluster.places();
         var steps = new ArrayList<Step>();
         servingCluster().ifPresent(now -> steps.add(now.snapshotStep(ask)));
-        steps.addAll(new VolumeSteps(ask, cluster).prepare(Optional.empty(), snapshot.bytes()));
+        var volumes = new VolumeSteps(ask, cluster);
+        steps.addAll(volumes.addHelpers());
         if (servingCluster().isPresent()) {
+            for (var pod : uncomparedPods()) {
+                steps.add(pod.stopWithUniqueData(new Check.Anything()));
+                steps.add(volumes.verifyCovered(pod));
+            }
+            steps.addAll(volumes.verifySpace(Optional.empty(), snapshot.bytes()));
             steps.addAll(sendSteps(newCluster, _ -> new Check.Anything()));
         }
         steps.addAll(stopSteps(newCluster));
@@ -107,17 +113,29 @@ record SnapshotRestorePlanner(
                 .filter(host -> host.unit().startsAtBoot())
                 .forEach(host -> steps.add(HostSteps.disableUnit(host, Risk.DISASTER)));
         for (var place : stopping) {
-            var hasSnapshot = servingCluster().isPresent() && newCluster.places().contains(place);
-steps.add(hasSnapshot && place instanceof PodLauncher pod ? pod.stopWithSnapshot(newCluster.restoreAction(pod)) : place.stopForRebuild(new Check.Anything()));
-            if (servingCluster().isPresent()) {
-                steps.addAll(volumes.verifyCovered(place));
+            if (servingCluster().isPresent() && uncomparedPods().contains(place)) {
+                continue;
             }
+            var hasSnapshot =
+                    servingCluster().isPresent() && newCluster.places().contains(place);
+            steps.add(
+                    hasSnapshot && place instanceof PodLauncher pod
+                            ? pod.stopWithSnapshot(newCluster.restoreAction(pod))
+                            : place.stopForRebuild(new Check.Anything()));
         }
         if (servingCluster().isEmpty()) {
             steps.addAll(
                     volumes.verifyNothingNewer(new SnapshotWarnings(snapshot, cluster.seen(), moment).restoredData()));
+            steps.addAll(volumes.verifySpace(Optional.empty(), snapshot.bytes()));
         }
         return steps;
+    }
+
+    /// Beside a cluster that serves, these are held and read first. Its leader could overwrite what they have.
+    private List<Launcher> uncomparedPods() {
+        return cluster.usableHosts().stream()
+                .filter(place -> VolumeSteps.isUncompared(place, cluster.seen()))
+                .toList();
     }
 
     private List<Step> sendSteps(NewClusterSteps newCluster, Function<Launcher, Check> before) {

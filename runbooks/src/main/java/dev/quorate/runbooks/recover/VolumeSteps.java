@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -16,7 +17,6 @@ import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,22 +32,24 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         return place instanceof PodLauncher && place.host().data().isEmpty() && !seen.isServingAt(place.address());
     }
 
-    /// Gives each pod a helper, and checks the space while nothing is stopped. `databaseBytes` counts only without a
-    /// `survivor`.
-    List<Step> prepare(Optional<Address> survivor, long databaseBytes) {
-        var steps = new ArrayList<>(pods().map(PodLauncher::addHelperForRebuild).toList());
-        if (!steps.isEmpty()) {
-            var others = pods().map(Launcher::address).filter(host -> !survivor.equals(Optional.of(host)));
-            var check = new VolumeCheck.EnoughSpace(survivor, others.toList(), databaseBytes);
-            steps.add(VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 10));
-        }
-        return steps;
+    List<Step> addHelpers() {
+        return pods().map(PodLauncher::addHelperForRebuild).toList();
+    }
+
+    /// It comes before the hold of a pod that serves, and after that of any other, whose data is at risk while a run
+    /// waits. `databaseBytes` counts only without a `survivor`.
+    List<Step> verifySpace(Optional<Address> survivor, long databaseBytes) {
+        var others = pods().map(Launcher::address).filter(host -> !survivor.equals(Optional.of(host)));
+        var check = new VolumeCheck.EnoughSpace(survivor, others.toList(), databaseBytes);
+        return cluster.isStatefulSet()
+                ? List.of(VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 10))
+                : List.of();
     }
 
     /// The pods of whose data the card can say nothing. A log that calls a volume empty may be old, so that counts too.
     List<Address> unknownPods() {
-        return pods().filter(
-                        pod -> pod.host().data().isEmpty() && pod.identity().isEmpty())
+        return pods().filter(pod -> isUncompared(pod, seen())
+                        && (pod.identity().isEmpty() || seen().health() instanceof ClusterHealth.Clear))
                 .map(Launcher::address)
                 .toList();
     }
@@ -83,12 +85,9 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
                 .orElse(1);
     }
 
-    /// Follows the hold of a pod beside a cluster that serves, and so comes before that cluster is stopped.
-    List<Step> verifyCovered(Launcher place) {
-        var check = new DataCheck.Covered(place.address());
-        return isUncompared(place, seen())
-                ? List.of(VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 30))
-                : List.of();
+    Step verifyCovered(Launcher pod) {
+        var check = new DataCheck.Covered(pod.address());
+        return VerifySteps.waitUntil(ask, "Verify that " + check.words(), check, 30);
     }
 
     List<Step> verifyNothingNewer(Copy restored) {
@@ -118,7 +117,7 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
                 Remark.Kind.NOTE,
                 unread + "I halt before I move any data if that volume is empty or damaged, "
                         + (revision > 1 ? "if it ends before revision " + revision + ", " : "")
-                        + "or if another volume has newer data.");
+                        + "or if another pod that is down has newer data.");
     }
 
     Remarks remarks() {

@@ -151,7 +151,12 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     @Override
     public Step stopForRebuild(Check before) {
         var hold = forRebuild(hold(Optional.empty(), before));
-        return pod.isHeld() ? hold.forGood() : hold;
+        if (pod.isHeld()) {
+            return hold.forGood();
+        }
+        return pod.host().isUp()
+                ? hold
+                : hold.withUndo(release("release " + pod.name() + " only if a quorum has all of its data"));
     }
 
     /// An undo releases such a pod only beside a quorum that has all its data.
@@ -173,16 +178,22 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                 newStep(title, before, run, new PodCheck.Completed(target(), run.container()), RESTORE_SECONDS));
     }
 
-public Undo discardSnapshot(Action.RestoreData restore) {
-return new Undo.By("delete the snapshot that was sent to " + pod.name(), List.of(new PodAction.DiscardSnapshot(target(), restore)), new PodCheck.Discarded(target(), restore.snapshotName()));
-}
+    public Undo discardSnapshot(Action.RestoreData restore) {
+        return new Undo.By(
+                "delete the snapshot that was sent to " + pod.name(),
+                List.of(new PodAction.DiscardSnapshot(target(), restore)),
+                new PodCheck.Discarded(target(), restore.snapshotName()));
+    }
 
-/// Like `stopForRebuild`, for a pod that has the snapshot already. Its next pod could not delete that.
-public Step stopWithSnapshot(Action.RestoreData restore) {
-return stopForRebuild(new Check.Anything()).withUndo(new Undo.By(
-"delete the snapshot and the held pod " + pod.name() + ", so that etcd starts again, if that is safe",
-List.of(new PodAction.DiscardSnapshot(target(), restore), new PodAction.ReleasePod(target())), new PodCheck.Released(target())));
-}
+    /// Like `stopForRebuild`, for a pod that has the snapshot already. Its next pod could not delete that.
+    public Step stopWithSnapshot(Action.RestoreData restore) {
+        return stopForRebuild(new Check.Anything())
+                .withUndo(new Undo.By(
+                        "delete the snapshot and the held pod " + pod.name()
+                                + ", so that etcd starts again, if that is safe",
+                        List.of(new PodAction.DiscardSnapshot(target(), restore), new PodAction.ReleasePod(target())),
+                        new PodCheck.Released(target())));
+    }
 
     /// The new pod has no helper, so nothing could take this start back.
     public Step startRestored(Url peerUrl, HostView.WalIdentity log, Check serves) {

@@ -12,6 +12,7 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
@@ -49,7 +50,9 @@ public final class PlanText {
                     assertThat(isMarked).as(step.title()).isEqualTo(step.pointOfNoReturn());
                 case Action.StartAlone _ ->
                     assertThat(isMarked).as(step.title()).isTrue();
-                case Action.Start _ ->
+                case PodAction.StartInPod start ->
+                    assertThat(isMarked).as(step.title()).isEqualTo(start.forcesNewCluster());
+                case Action.Start _, PodAction.RecreatePod _ ->
                     assertThat(!isMarked || plan.makesItAnew() || plan.finishesUpgrade())
                             .as(step.title())
                             .isTrue();
