@@ -8,4 +8,9 @@ public record AsideCopy(Address host, String path, long revision, boolean strand
     public AsideCopy(Address host, String path, long revision) {
         this(host, path, revision, false);
     }
+
+    /// What follows `member.` in its name.
+    public String suffix() {
+        return path.substring(path.lastIndexOf('.') + 1);
+    }
 }

@@ -5,10 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 public record KeptCopies(ClusterState seen) {
     private static final int MAX_SNAPSHOTS = 2;
+    private static final String PLAN_MARKER = "quorate-";
+    private static final String COPY_SUFFIX = "-copy";
+
 
     /// Ends the name under which the data of a lone start is set aside when that start is undone.
     public static final String LONE = "-forced";
@@ -165,5 +169,22 @@ public record KeptCopies(ClusterState seen) {
         var whose = ahead.timeline() == Copy.Timeline.LOST ? " of the data that was lost" : " of the restored cluster";
         return "revision " + ahead.extent().revision()
                 + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
+    }
+
+    /// The directories from which a cluster could be rebuilt. Only their revision is known, and a high one may be of
+    /// another history. So these are only a recovery's copy of its survivor and the last data of a host, and neither
+    /// if a restore has come since.
+    public Stream<AsideCopy> recoverableCopies() {
+        return seen.aside().stream().filter(this::isOfThisHistory);
+    }
+
+    /// A plan's suffixes sort by time.
+    private boolean isOfThisHistory(AsideCopy aside) {
+        var suffix = aside.suffix();
+        return suffix.startsWith(PLAN_MARKER)
+                && (suffix.endsWith(COPY_SUFFIX)
+                        || seen.host(aside.host()).flatMap(Lineage::logOn).isEmpty())
+                && seen.lineage().setAside().keySet().stream()
+                        .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
     }
 }

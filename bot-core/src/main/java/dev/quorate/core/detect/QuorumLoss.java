@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.StopAdvice;
@@ -396,7 +397,7 @@ var restore = reach.<Cure>map(one -> RebuildSource.offer(
     /// set aside may have more.
     private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
         var rivals = Stream.concat(
-                new SetAsideData(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
+                new KeptCopies(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
                 RestoreChoice.of(seen).stream().map(choice -> choice.best().toCopy(seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         var words = "A snapshot or a backup may have newer data than " + survivor

@@ -12,6 +12,7 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
@@ -247,7 +248,10 @@ public final class Observer {
                     .read(List.of(focus.get().address()), seen);
             seen = seen.with(new Examination(logs, Map.of(), seen.exam().runs()));
         }
-        return addDetails(cluster, details, seen, Optional.of(checks));
+        var read = addDetails(cluster, details, seen, Optional.of(checks));
+        return checks.step().after() instanceof VolumeCheck.NothingNewer
+                ? new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(read)
+                : read;
     }
 
     private ClusterState addDetails(ClusterReader cluster, Set<Detail> details, ClusterState seen)

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -133,7 +134,12 @@ public sealed interface VolumeCheck extends Check {
             var restored = Copy.atRevision(cluster, revision, seen.lineage());
             return Copy.of(data, seen.lineage())
                     .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT && copy.mayBeAheadOf(restored))
-                    .map(copy -> halt(host + " has " + copy.words() + ", and this restore would go back to revision "
+                    .map(Copy::words)
+                    .or(() -> new KeptCopies(seen).recoverableCopies()
+                            .filter(aside -> aside.host().equals(host) && Copy.of(aside, seen.lineage()).isAheadOf(restored))
+                            .map(aside -> "revision " + aside.revision() + " in " + aside.path())
+                            .findFirst())
+                    .map(newer -> halt(host + " has " + newer + ", and this restore would go back to revision "
                             + revision + ". The card did not say so"))
                     .orElseGet(() -> Verdict.holds(words()));
         }

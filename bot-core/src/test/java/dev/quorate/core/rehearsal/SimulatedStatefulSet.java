@@ -236,6 +236,8 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
 
     @Override
     public synchronized Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
-        return super.readSetAsideDatabase(host, directory, deadline).filter(_ -> isVolumeInReach(host));
+        var replica = set.find(host).orElseThrow();
+ var isDamaged = replica.host.dataIn(directory).filter(replica.damagedDatabases::contains).isPresent();
+ return super.readSetAsideDatabase(host, directory, deadline).filter(_ -> isVolumeInReach(host) && !isDamaged);
     }
 }

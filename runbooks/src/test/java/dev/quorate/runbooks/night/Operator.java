@@ -149,7 +149,9 @@ public final class Operator {
                 var answer = ORDER.matcher(command).matches() ? runs.order(command) : runs.ask(command);
                 events.add("advice: " + outcomeOf(answer));
                 refusal = answer.filter(line -> !line.kind().equals("run"));
-                if (refusal.isPresent() && !stage.changesByItself()) {
+                // Work by hand on pods can show the next obstacle, as a backup does that is moved into place.
+                var wasUnforeseeable = PodNights.mayLoseMajority(night) && instructions.size() > 1;
+                if (refusal.isPresent() && !wasUnforeseeable && !stage.changesByItself()) {
                     return Optional.of("dead end: the bot offered `" + command + "` and refused it");
                 }
             }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
+import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.PodBot;
 import java.time.Duration;
@@ -166,6 +167,36 @@ class UnreadVolumeAdviceTest {
         bot.pods.setPartition(3);
         run(RECOVER);
         assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
+    @Test
+    void a_restore_halts_before_a_newer_backup_which_then_is_the_source() throws InterruptedException {
+        saveAndWrite();
+        recoverAndDamageAll();
+
+        assertThat(run(RESTORE + " latest")).contains("etcd-0 has revision 46 in", "-copy");
+        var told = bot.told();
+        bot.says("alice", "abort");
+        bot.awaitsAfter(told, RunState.FAILED);
+
+        assertThat(nextStep()).containsSubsequence("kubectl -n store exec etcd-0", "-copy /var/lib/etcd/member", RECOVER);
+    }
+
+    @Test
+    void a_backup_that_is_no_newer_does_not_halt_a_restore() throws InterruptedException {
+        run("save snapshot");
+        recoverAndDamageAll();
+
+        run(RESTORE + " latest");
+
+        assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
+    private void recoverAndDamageAll() throws InterruptedException {
+        wipe(1, 2);
+        run(RECOVER);
+        IntStream.range(0, 3).forEach(bot.pods::damageDatabase);
+        bot.waitAWhile();
     }
 
     private void saveAndWrite() throws InterruptedException {

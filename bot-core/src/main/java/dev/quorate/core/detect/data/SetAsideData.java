@@ -6,25 +6,19 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Data that a plan has set aside, and that has more than anything else from which the cluster could be rebuilt.
-///
-/// Only the revision of such a directory is known, and a high revision may be of another history. So this offers only
-/// a recovery's copy of its survivor and the last data of a host, and neither if a restore has come since.
 public record SetAsideData(ClusterState seen) {
-    private static final String PLAN_MARKER = "quorate-";
-    private static final String COPY_SUFFIX = "-copy";
 
     /// Returns how to recover from a directory that is ahead of `best`, or else the `usual` cures, which use `best`.
     public List<Cure> adviseIfAhead(Copy best, List<Cure> usual) {
-        var ahead = recoverableCopies()
+        var ahead = new KeptCopies(seen).recoverableCopies()
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
         for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
@@ -50,21 +44,6 @@ public record SetAsideData(ClusterState seen) {
                 .or(() -> seen.pod(host).map(pod -> new HostFocus(host, pod.name(), data.path(), pod.template().walDirectory()))));
     }
 
-    /// The directories that could be offered.
-    public Stream<AsideCopy> recoverableCopies() {
-        return seen.aside().stream().filter(this::isOfThisHistory);
-    }
-
-    /// A plan's suffixes sort by time.
-    private boolean isOfThisHistory(AsideCopy aside) {
-        var suffix = suffixOf(aside);
-        return suffix.startsWith(PLAN_MARKER)
-                && (suffix.endsWith(COPY_SUFFIX)
-                        || seen.host(aside.host()).flatMap(Lineage::logOn).isEmpty())
-                && seen.lineage().setAside().keySet().stream()
-                        .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
-    }
-
     private List<Cure> adviseRecovery(AsideCopy aside, HostFocus focus) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
@@ -73,7 +52,7 @@ public record SetAsideData(ClusterState seen) {
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));
         }
-        lines.add(focus.moveBackCommand(suffixOf(aside)));
+        lines.add(focus.moveBackCommand(aside.suffix()));
         var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
                 + ", which is newer than any member or snapshot.";
         var cures = new ArrayList<>(new StopAdvice(host, seen)
@@ -90,7 +69,5 @@ public record SetAsideData(ClusterState seen) {
         return cures;
     }
 
-    private static String suffixOf(AsideCopy aside) {
-        return aside.path().substring(aside.path().lastIndexOf('.') + 1);
-    }
+
 }
