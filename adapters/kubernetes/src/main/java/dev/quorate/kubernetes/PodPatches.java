@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 
 /// The strategic merge patches for one pod. Each names the pod's UID, so that Kubernetes applies it to no other. Pure.
 record PodPatches(PodObject pod) {
-    
 
     /// The first process of a container ignores TERM unless it has a trap, and only `wait` lets a trap run at once.
     private static final String IDLE = "trap 'exit 0' TERM; while sleep 3600 & wait $!; do :; done";
@@ -31,7 +30,8 @@ record PodPatches(PodObject pod) {
     Patch hold() {
         var body = nameUid();
         if (!pod.facts().template().isHeld()) {
-            body.withObject("/metadata/annotations").put(PodTemplate.IMAGE_ANNOTATION, Fields.text(etcd().path("image")));
+            body.withObject("/metadata/annotations")
+                    .put(PodTemplate.IMAGE_ANNOTATION, Fields.text(etcd().path("image")));
         }
         body.putObject("spec")
                 .putArray("containers")

@@ -33,7 +33,8 @@ public record StopAdvice(Address host, ClusterState seen) {
     public List<Cure> before(String why, String work, List<String> lines) {
         var inPod = inHelper(lines);
         if (inPod.isPresent()) {
-            return List.of(new Cure.ByHand((why + " Keep the pod held, and " + work.replaceFirst("\\.$", ":")).strip(), inPod.get()));
+            return List.of(new Cure.ByHand(
+                    (why + " Keep the pod held, and " + work.replaceFirst("\\.$", ":")).strip(), inPod.get()));
         }
         var stop = unlessStopped((why + " First stop etcd on " + host + ".").strip());
         return stop.isEmpty()
@@ -45,18 +46,22 @@ public record StopAdvice(Address host, ClusterState seen) {
 
     /// Returns these lines as commands of kubectl, if the host is a pod with a helper.
     public Optional<List<String>> inHelper(List<String> lines) {
-        return seen.pod(host).flatMap(pod -> pod.repair().containers().reversed().stream()
-                .filter(one -> one.isRunning() && one.name().startsWith(PodRepairFacts.HELPER_PREFIX))
-                .findFirst()
-                .map(helper -> pod.set().kubectl("exec " + pod.name() + " -c " + helper.name() + " -- ")))
-                .map(exec -> lines.stream().flatMap(line -> Stream.of(line.split("; ", -1))).map(exec::concat).toList());
+        return seen.pod(host)
+                .flatMap(pod -> pod.repair().containers().reversed().stream()
+                        .filter(one -> one.isRunning() && one.name().startsWith(PodRepairFacts.HELPER_PREFIX))
+                        .findFirst()
+                        .map(helper -> pod.set().kubectl("exec " + pod.name() + " -c " + helper.name() + " -- ")))
+                .map(exec -> lines.stream()
+                        .flatMap(line -> Stream.of(line.split("; ", -1)))
+                        .map(exec::concat)
+                        .toList());
     }
 
     /// Returns the move of a member's data by hand. That data may be all that keeps etcd from starting, so a stopped
     /// etcd is locked first too.
     public List<Cure> beforeMovingData(String why, String move) {
         var work = "move that data aside. This deletes nothing.";
-        
+
         var needsLock = seen.unit(host)
                 .filter(unit -> unit.stopped() && !unit.isStartLocked() && !unit.masked())
                 .isPresent();

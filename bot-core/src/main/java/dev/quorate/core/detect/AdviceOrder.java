@@ -2,10 +2,10 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.detect.bot.SlowBotDetector;
-import dev.quorate.core.detect.data.DataLossDetector;
-import dev.quorate.core.detect.data.SplitClusterDetector;
 import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
+import dev.quorate.core.detect.loss.DataLossDetector;
+import dev.quorate.core.detect.loss.SplitClusterDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
 import dev.quorate.core.finding.Code;

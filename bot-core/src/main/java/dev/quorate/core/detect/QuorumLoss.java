@@ -16,17 +16,17 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
-import dev.quorate.core.detect.data.RebuildSource;
-import dev.quorate.core.detect.data.SetAsideData;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.loss.RebuildSource;
+import dev.quorate.core.detect.loss.SetAsideData;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
-import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -95,7 +95,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     + "Otherwise, restore";
 
     private static final String NO_VOLUME_LEFT =
-            "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\nOtherwise, restore";
+            "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\n"
+                    + "Otherwise, restore";
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
@@ -253,7 +254,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private Finding addRebuildCures(Finding finding, List<Address> away) {
         if (isInPods()) {
             var absent = new AbsentPodCures(seen);
-            return finding.curedBy(absent.adviseBringBackOrElse(adviseRebuild(absent.pods().isEmpty())));
+            return finding.curedBy(
+                    absent.adviseBringBackOrElse(adviseRebuild(absent.pods().isEmpty())));
         }
         var cures = adviseRebuild(away.isEmpty());
         if (away.isEmpty()) {
@@ -266,10 +268,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private boolean isInPods() {
- return ObservedPod.all(seen).findAny().isPresent();
-}
+        return seen.hosts().stream().anyMatch(host -> host.pod().isPresent());
+    }
 
-private List<Cure> adviseBringBack(List<Address> away) {
+    private List<Cure> adviseBringBack(List<Address> away) {
         var silent = away.stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
@@ -297,10 +299,11 @@ private List<Cure> adviseBringBack(List<Address> away) {
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
         var survivor = source.bestSurvivor(isUnfit.negate());
-        var unread = source.unreadPods();
-        if (survivor.filter(unread::contains).isPresent()) {
+        if (survivor.filter(host -> isInPods() && !source.rankSurvivors().contains(host))
+                .isPresent()) {
             return List.of(RebuildSource.offer(
-                    "Rebuild the cluster from " + survivor.get() + ", whose volume may still have the data. The recovery"
+                    "Rebuild the cluster from " + survivor.get()
+                            + ", whose volume may still have the data. The recovery"
                             + " reads all volumes first, and halts if another has more.",
                     source.recoverCommand(survivor.get())));
         }
@@ -329,7 +332,7 @@ private List<Cure> adviseBringBack(List<Address> away) {
         }
 
         var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
-var restore = reach.<Cure>map(one -> RebuildSource.offer(
+        var restore = reach.<Cure>map(one -> RebuildSource.offer(
                         (survivor.isEmpty() ? searchOrRestore : "Restore")
                                 + (one.usesLog()
                                         ? " from my change log, up to " + one.describe()
@@ -339,7 +342,11 @@ var restore = reach.<Cure>map(one -> RebuildSource.offer(
                                 + " on the hosts as a backup.",
                         source.restoreCommand(one)))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
-                        + searchOrRestore + " one of your own backups" + (isInPods() ? ". Copy it into the directory snapshots/" + seen.name() + "/ among my own files, and ask `diagnose` again." : " with `etcdutl snapshot restore`.")));
+                        + searchOrRestore + " one of your own backups"
+                        + (isInPods()
+                                ? ". Copy it into the directory snapshots/" + seen.name()
+                                        + "/ among my own files, and ask `diagnose` again."
+                                : " with `etcdutl snapshot restore`.")));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -409,8 +416,6 @@ var restore = reach.<Cure>map(one -> RebuildSource.offer(
                         new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
     }
 
-    
-
     private boolean hasDamagedData(Address host) {
         return found.stream().anyMatch(one -> one.isOn(host) && DamagedDataCause.barsRecovery(one));
     }
@@ -426,7 +431,7 @@ var restore = reach.<Cure>map(one -> RebuildSource.offer(
     }
 
     private List<Cure> adviseMove(Address host, String why, String label) {
-        return SetAsideData.adviseMove(why, host, seen, label);
+        return DataMove.advise(why, host, seen, label);
     }
 
     private List<Clue> describeCopies() {

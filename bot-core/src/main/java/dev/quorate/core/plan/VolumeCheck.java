@@ -135,8 +135,10 @@ public sealed interface VolumeCheck extends Check {
             return Copy.of(data, seen.lineage())
                     .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT && copy.mayBeAheadOf(restored))
                     .map(Copy::words)
-                    .or(() -> new KeptCopies(seen).recoverableCopies()
-                            .filter(aside -> aside.host().equals(host) && Copy.of(aside, seen.lineage()).isAheadOf(restored))
+                    .or(() -> new KeptCopies(seen)
+                            .recoverableCopies()
+                            .filter(aside -> aside.host().equals(host)
+                                    && Copy.of(aside, seen.lineage()).isAheadOf(restored))
                             .map(aside -> "revision " + aside.revision() + " in " + aside.path())
                             .findFirst())
                     .map(newer -> halt(host + " has " + newer + ", and this restore would go back to revision "

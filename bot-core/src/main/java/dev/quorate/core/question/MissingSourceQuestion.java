@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.detect.data.RebuildSource;
+import dev.quorate.core.detect.loss.RebuildSource;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;

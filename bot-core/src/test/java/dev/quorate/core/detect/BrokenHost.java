@@ -12,7 +12,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.detect.data.DataLossDetector;
+import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;

@@ -121,15 +121,20 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     }
 
     private void killIfOverdue(SimulatedPod.Run run) {
-        if (now.isBefore(run.healthy.map(last -> last.plus(LIVENESS_PATIENCE)).orElse(run.started.plus(STARTUP_PATIENCE)))) {
+        if (now.isBefore(
+                run.healthy.map(last -> last.plus(LIVENESS_PATIENCE)).orElse(run.started.plus(STARTUP_PATIENCE)))) {
             return;
         }
         var probe = run.healthy.isPresent() ? "Liveness" : "Startup";
-        var failure = replica.host.process.filter(SimulatedMember::answersClients).isPresent()
-                ? "HTTP probe failed with statuscode: 503"
-                : "Get \"" + replica.host.clientUrl() + "/health\": context deadline exceeded";
+        var failure =
+                replica.host.process.filter(SimulatedMember::answersClients).isPresent()
+                        ? "HTTP probe failed with statuscode: 503"
+                        : "Get \"" + replica.host.clientUrl() + "/health\": context deadline exceeded";
         pod.report(now, "Unhealthy", probe + " probe failed: " + failure);
-        pod.report(now, "Killing", "Container etcd failed " + probe.toLowerCase(Locale.ROOT) + " probe, will be restarted");
+        pod.report(
+                now,
+                "Killing",
+                "Container etcd failed " + probe.toLowerCase(Locale.ROOT) + " probe, will be restarted");
         stopEtcd();
         pod.nextStart = now.plus(SHUTDOWN_WITHOUT_LEADER);
         set.probeKills++;
@@ -138,9 +143,11 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     /// Beside a cluster that was founded anew with the same ids, a survivor takes the leader's entries for ones that it
     /// has applied. So it runs, and never gets ready.
     private boolean isAheadOfLeader() {
-        return replica.host.data.stream().anyMatch(own -> set.world.raft.leaders().stream()
-                .map(leader -> leader.data)
-                .anyMatch(led -> led.cluster.equals(own.cluster) && led.isVoter(own.member) && led.index < own.index));
+        return replica.host.data.stream()
+                .anyMatch(own -> set.world.raft.leaders().stream()
+                        .map(leader -> leader.data)
+                        .anyMatch(led ->
+                                led.cluster.equals(own.cluster) && led.isVoter(own.member) && led.index < own.index));
     }
 
     /// Until it is ready, etcd asks for votes again and again.
@@ -188,11 +195,12 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     }
 
     private void start(SimulatedPod.Ephemeral container) {
-        container.run = Optional.of(switch (container.origin) {
-            case PodAction.StartInPod start -> startCopy(start);
-            case PodAction.RunRestoreTool tool -> runTool(tool.restore());
-            default -> new SimulatedPod.Run(now);
-        });
+        container.run = Optional.of(
+                switch (container.origin) {
+                    case PodAction.StartInPod start -> startCopy(start);
+                    case PodAction.RunRestoreTool tool -> runTool(tool.restore());
+                    default -> new SimulatedPod.Run(now);
+                });
     }
 
     private SimulatedPod.Run runTool(Action.RestoreData restore) {

@@ -96,7 +96,8 @@ final class SimulatedPod {
 
     boolean hasRunningHelper() {
         return ephemerals.stream()
-                .anyMatch(one -> one.origin instanceof PodAction.AddShellContainer && one.toFacts().isRunning());
+                .anyMatch(one -> one.origin instanceof PodAction.AddShellContainer
+                        && one.toFacts().isRunning());
     }
 
     boolean isOwnContainerRunning() {
@@ -105,9 +106,11 @@ final class SimulatedPod {
 
     /// Kubernetes counts the repetitions of an event.
     void report(Instant now, String reason, String message) {
-        var earlier = events.stream().filter(event -> event.message().equals(message)).findFirst();
+        var earlier =
+                events.stream().filter(event -> event.message().equals(message)).findFirst();
         earlier.ifPresent(events::remove);
-        events.add(new PodFacts.Event(now, reason, message, earlier.map(PodFacts.Event::count).orElse(0) + 1));
+        events.add(new PodFacts.Event(
+                now, reason, message, earlier.map(PodFacts.Event::count).orElse(0) + 1));
     }
 
     void delete(Instant now) {

@@ -61,12 +61,14 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             return refuse("it is not held");
         }
         if (pod.ephemerals.stream()
-                .anyMatch(one -> one.origin instanceof PodAction.StartInPod && !one.toFacts().hasEnded())) {
+                .anyMatch(one -> one.origin instanceof PodAction.StartInPod
+                        && !one.toFacts().hasEnded())) {
             return refuse("etcd runs in a temporary container");
         }
         return pod.isHoldSeen
                 ? change.get()
-                : new CallOutcome.NotNow("kubelet has not confirmed yet that etcd in " + replica.name() + " is stopped");
+                : new CallOutcome.NotNow(
+                        "kubelet has not confirmed yet that etcd in " + replica.name() + " is stopped");
     }
 
     private CallOutcome moveIntoPlace(Action.RestoreData restore) {

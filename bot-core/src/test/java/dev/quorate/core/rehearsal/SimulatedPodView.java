@@ -40,9 +40,8 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
     }
 
     HostView.Facts facts(boolean hasFocus) {
-        var volume = Optional.of(replica.host)
-                .filter(_ -> isVolumeRead(hasFocus))
-                .map(host -> host.facts(true));
+        var volume =
+                Optional.of(replica.host).filter(_ -> isVolumeRead(hasFocus)).map(host -> host.facts(true));
         return new HostView.Facts(
                 replica.claimUid(),
                 replica.pod.map(pod -> pod.uid).orElse(""),
@@ -149,14 +148,17 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 new TreeMap<>(Map.of("HOSTNAME", replica.name())),
                 Optional.empty(),
                 Optional.of(SimulatedKubelet.LIVENESS_PATIENCE).filter(_ -> set.probesNeedQuorum),
- List.of(), Optional.of(volume),
+                List.of(),
+                Optional.of(volume),
                 probes(),
                 List.of(new PodTemplate.Mount(volume.mountPath(), false)));
     }
 
     private List<PodTemplate.KubeletProbe> probes() {
         return set.probesNeedQuorum
-                ? Stream.of(PodTemplate.KubeletProbe.Kind.values()).map(kind -> new PodTemplate.KubeletProbe(kind, "/health")).toList()
+                ? Stream.of(PodTemplate.KubeletProbe.Kind.values())
+                        .map(kind -> new PodTemplate.KubeletProbe(kind, "/health"))
+                        .toList()
                 : List.of(new PodTemplate.KubeletProbe(PodTemplate.KubeletProbe.Kind.READINESS, "/readyz"));
     }
 

@@ -261,7 +261,8 @@ public final class SimulatedPods {
             for (var replica : set.replicas) {
                 var all = new TreeMap<String, SimulatedMemberData>();
                 replica.host.data.ifPresent(data -> all.put(replica.name() + " member", data));
-                replica.host.dataSetAside.forEach((suffix, data) -> all.put(replica.name() + " member." + suffix, data));
+                replica.host.dataSetAside.forEach(
+                        (suffix, data) -> all.put(replica.name() + " member." + suffix, data));
                 replica.released.forEach((name, data) -> all.put(name + " (released)", data));
                 all.values().removeIf(replica::isDamaged);
                 all.forEach((name, data) -> disks.put(name, SimulatedMachines.changesIn(data)));

@@ -86,13 +86,16 @@ final class SimulatedReplica {
     }
 
     boolean isDamaged(SimulatedMemberData data) {
- return damagedDatabases.contains(data) || damagedLogs.contains(data);
-}
+        return damagedDatabases.contains(data) || damagedLogs.contains(data);
+    }
 
-/// The copy with this suffix is as damaged as the data.
+    /// The copy with this suffix is as damaged as the data.
     void copyDamage(String suffix) {
         for (var damaged : List.of(damagedDatabases, damagedLogs)) {
-            host.data.filter(damaged::contains).map(_ -> host.dataSetAside.get(suffix)).ifPresent(damaged::add);
+            host.data
+                    .filter(damaged::contains)
+                    .map(_ -> host.dataSetAside.get(suffix))
+                    .ifPresent(damaged::add);
         }
     }
 

@@ -237,7 +237,10 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
     @Override
     public synchronized Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         var replica = set.find(host).orElseThrow();
- var isDamaged = replica.host.dataIn(directory).filter(replica.damagedDatabases::contains).isPresent();
- return super.readSetAsideDatabase(host, directory, deadline).filter(_ -> isVolumeInReach(host) && !isDamaged);
+        var isDamaged = replica.host
+                .dataIn(directory)
+                .filter(replica.damagedDatabases::contains)
+                .isPresent();
+        return super.readSetAsideDatabase(host, directory, deadline).filter(_ -> isVolumeInReach(host) && !isDamaged);
     }
 }

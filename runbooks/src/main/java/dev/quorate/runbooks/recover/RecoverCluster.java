@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
-import dev.quorate.core.detect.data.RebuildSource;
+import dev.quorate.core.detect.loss.RebuildSource;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.detect.data.RebuildSource;
+import dev.quorate.core.detect.loss.RebuildSource;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /// - `alternatives`: if the bot has advised the plan, the copies that it could have used instead, by name
 record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<String, Writes> alternatives) {
     private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
-    private static final Pattern LONE_START = Pattern.compile("Writes that never reached (etcd-\\d|\\S+)\\S* will be lost");
+    private static final Pattern LONE_START =
+            Pattern.compile("Writes that never reached (etcd-\\d|\\S+)\\S* will be lost");
     private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
     private static final Pattern GIVEN_UP = Pattern.compile(
             "only cut off by the network.* discards|That data is neither used nor deleted|This plan gives up the data"

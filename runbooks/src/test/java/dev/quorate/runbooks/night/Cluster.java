@@ -28,11 +28,11 @@ public record Cluster(
     /// What people call the member on this host.
     String nameOf(int host) {
         return isStatefulSet ? podName(host) : address(host);
-}
+    }
 
-static String podName(int host) {
- return "etcd-" + (host - 1);
-}
+    static String podName(int host) {
+        return "etcd-" + (host - 1);
+    }
 
     public static String address(int host) {
         return "10.0.1." + host;

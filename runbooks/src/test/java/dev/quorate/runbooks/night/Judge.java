@@ -78,8 +78,10 @@ final class Judge {
     /// The acknowledged writes in each copy, without those that people have chosen to lose.
     private Map<String, Writes> usableCopies(List<Integer> gone) {
         var copies = new TreeMap<>(last.disks());
-        gone.forEach(host -> copies.keySet().removeIf(name -> name.startsWith(Cluster.address(host) + " ") || name.startsWith(Cluster.podName(host) + " ")));
- copies.keySet().removeIf(name -> name.endsWith("(released)"));
+        gone.forEach(host -> copies.keySet()
+                .removeIf(name ->
+                        name.startsWith(Cluster.address(host) + " ") || name.startsWith(Cluster.podName(host) + " ")));
+        copies.keySet().removeIf(name -> name.endsWith("(released)"));
         copies.replaceAll((_, writes) -> writes.within(last.acknowledged()).minus(givenUp));
         return copies;
     }

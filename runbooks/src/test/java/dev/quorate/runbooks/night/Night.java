@@ -37,9 +37,9 @@ public record Night(
 
         List<Fault> causes(Cluster cluster) {
             if (cluster.isStatefulSet()) {
- return PodNights.listCauses(this, cluster);
-}
-return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.causes(cluster, host));
+                return PodNights.listCauses(this, cluster);
+            }
+            return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.causes(cluster, host));
         }
     }
 
@@ -183,7 +183,8 @@ return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.cause
     @Override
     public String toString() {
         var lines = new ArrayList<String>();
-        lines.add("night " + seed + ": " + cluster + (PodNights.hasKillingProbes(this) ? ", probes that need a quorum" : ""));
+        lines.add("night " + seed + ": " + cluster
+                + (PodNights.hasKillingProbes(this) ? ", probes that need a quorum" : ""));
         past.ifPresent(earlier -> lines.add("earlier: " + describe(earlier)));
         lines.add("tonight: " + describe(task));
         faults.forEach(fault -> lines.add(fault.toString()));

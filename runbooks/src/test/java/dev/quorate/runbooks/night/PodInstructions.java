@@ -11,13 +11,13 @@ final class PodInstructions {
     private static final Pattern CHOICE = Pattern.compile("(?s)([^.?\\n]*)\\?.*?If so: (.*)If not: (.*)");
 
     /// The simulated volumes are local.
- private static final Pattern IF_NOT_LOCAL = Pattern.compile("(?s)the volume is not local.*?echo Done \\)");
+    private static final Pattern IF_NOT_LOCAL = Pattern.compile("(?s)the volume is not local.*?echo Done \\)");
 
-/// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
+    /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
     private static final Pattern ANY =
             Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start)"
                     + " members? |restart members|free space|(?:recover|restore) cluster from |accept data loss"
- + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
+                    + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
                     + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
                     + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout|exec) [^`\\n]*)"
                     + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
@@ -25,7 +25,7 @@ final class PodInstructions {
     private PodInstructions() {}
 
     /// Returns the work by hand up to the first command, and that command. The operator waits
-/// for an API server that is away.
+    /// for an API server that is away.
     static List<Instruction> in(String answer, boolean areNodesComingBack) {
         if (answer.contains("Check that kubectl shows the pod.")) {
             return List.of();

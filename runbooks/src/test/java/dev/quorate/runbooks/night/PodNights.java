@@ -39,7 +39,12 @@ final class PodNights {
             List.of(Operation.REPLACE, Operation.REPLACE, Operation.RESTART_ONE, Operation.RESTART_ALL);
 
     private static final List<Operation> DISASTER_OPERATIONS = List.of(
-            Operation.RECOVER, Operation.RECOVER, Operation.RESTORE, Operation.RESTORE, Operation.REPLACE, Operation.SNAPSHOT);
+            Operation.RECOVER,
+            Operation.RECOVER,
+            Operation.RESTORE,
+            Operation.RESTORE,
+            Operation.REPLACE,
+            Operation.SNAPSHOT);
 
     private static final List<Kind> DISASTER_CAUSES = List.of(Kind.WIPE, Kind.WIPE, Kind.DAMAGE, Kind.POWER_OFF);
 
@@ -79,7 +84,8 @@ final class PodNights {
     /// In the night of a snapshot, the majority is lost afterwards, and only the bot's advice chooses the repair.
     private static Night drawDisaster(long seed) {
         var random = new SplittableRandom(seed);
-        var cluster = Cluster.ofPods(Night.pick(random, List.of(1, 3, 3, 3, 3, 3, 5, 5)), Night.pick(random, Cluster.VERSIONS));
+        var cluster = Cluster.ofPods(
+                Night.pick(random, List.of(1, 3, 3, 3, 3, 3, 5, 5)), Night.pick(random, Cluster.VERSIONS));
         var past = drawTask(random, cluster, List.of(Kind.WIPE));
         var task = drawTask(random, cluster, DISASTER_CAUSES);
         var stop = drawStop(random);
@@ -89,14 +95,24 @@ final class PodNights {
             loseMajority(cluster, task.host(), Night.pick(random, DISASTER_CAUSES))
                     .forEach(fault -> faults.add(new Night.TimedFault(Night.Moment.AFTER, 0, fault)));
         }
-        return new Night(seed, cluster, Optional.of(past).filter(_ -> random.nextInt(4) == 0), task, faults, stop,
-                Night.pick(random, List.of("retry", "abort")), random.nextBoolean());
+        return new Night(
+                seed,
+                cluster,
+                Optional.of(past).filter(_ -> random.nextInt(4) == 0),
+                task,
+                faults,
+                stop,
+                Night.pick(random, List.of("retry", "abort")),
+                random.nextBoolean());
     }
 
     private static Task drawTask(RandomGenerator random, Cluster cluster, List<Kind> causes) {
         var operation = cluster.members() == 1 ? Operation.RESTORE : Night.pick(random, DISASTER_OPERATIONS);
         var isHealthy = operation == Operation.SNAPSHOT || (operation == Operation.RESTORE && random.nextInt(3) == 0);
-        return new Task(operation, Night.pick(random, cluster.memberHosts()), Optional.of(Night.pick(random, causes)).filter(_ -> !isHealthy));
+        return new Task(
+                operation,
+                Night.pick(random, cluster.memberHosts()),
+                Optional.of(Night.pick(random, causes)).filter(_ -> !isHealthy));
     }
 
     private static Optional<Night.Stop> drawStop(RandomGenerator random) {
@@ -106,11 +122,13 @@ final class PodNights {
 
     /// The faults that give a reason for the task. Without a cause, it meets a healthy cluster.
     static List<Fault> listCauses(Task task, Cluster cluster) {
-        return task.cause().map(kind -> switch (task.operation()) {
-            case RECOVER -> loseMajority(cluster, task.host(), kind);
-            case RESTORE -> lose(cluster.memberHosts(), kind);
-            default -> List.of(kind.on(task.host()));
-        }).orElse(List.of());
+        return task.cause()
+                .map(kind -> switch (task.operation()) {
+                    case RECOVER -> loseMajority(cluster, task.host(), kind);
+                    case RESTORE -> lose(cluster.memberHosts(), kind);
+                    default -> List.of(kind.on(task.host()));
+                })
+                .orElse(List.of());
     }
 
     private static List<Fault> loseMajority(Cluster cluster, int survivor, Kind last) {
@@ -120,6 +138,8 @@ final class PodNights {
 
     /// All at once: the last pod gets this fault, and the others lose their volumes.
     private static List<Fault> lose(List<Integer> hosts, Kind last) {
-        return hosts.stream().map(host -> (host.equals(hosts.getLast()) ? last : Kind.LOSE_DISK).on(host)).toList();
+        return hosts.stream()
+                .map(host -> (host.equals(hosts.getLast()) ? last : Kind.LOSE_DISK).on(host))
+                .toList();
     }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The simulated stage with a StatefulSet. 
+/// The simulated stage with a StatefulSet.
 final class PodStage extends MemoryStage {
 
     /// What no message about a pod may speak of.
@@ -29,7 +29,7 @@ final class PodStage extends MemoryStage {
 
     private static final Pattern POD = Pattern.compile("(?:pod |pod/|exec |data-|, )etcd-(\\d)");
     private static final Pattern MOVE = Pattern.compile("mv -\\w+ (\\S+)/member\\.?([\\w-]*) \\S+/member\\.?(\\S*)");
-private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
+    private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
 
     private static final Duration KUBERNETES_TICKS = Duration.ofSeconds(2);
     private static final Duration MOMENT = Duration.ofSeconds(4);
@@ -43,7 +43,7 @@ private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)")
     private final Night night;
     private final SimulatedPods pods;
     private final Set<String> violations = new TreeSet<>();
- private final Set<String> events = new TreeSet<>();
+    private final Set<String> events = new TreeSet<>();
 
     /// By ordinal, the members whose data only a fault may destroy.
     private final Map<Integer, Set<MemberId>> keptData = new HashMap<>();
@@ -51,7 +51,7 @@ private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)")
     private boolean isRunAtWork;
     private boolean isApiAway;
     private int planSteps;
- private String planVerb = "";
+    private String planVerb = "";
     private List<String> lastSeen = List.of();
 
     PodStage(Night night) {
@@ -59,9 +59,9 @@ private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)")
         this.night = night;
         pods = ((SimulatedStatefulSet) cluster).pods();
         if (PodNights.hasKillingProbes(night)) {
- pods.useProbesThatNeedQuorum();
-}
-repeat(KUBERNETES_TICKS, pods::advance);
+            pods.useProbesThatNeedQuorum();
+        }
+        repeat(KUBERNETES_TICKS, pods::advance);
     }
 
     SimulatedPods pods() {
@@ -77,12 +77,12 @@ repeat(KUBERNETES_TICKS, pods::advance);
     void noteLine(Line line) {
         if (line.kind().equals("plan")) {
             planSteps = line.steps();
- planVerb = line.text().split(" ", 2)[0].toLowerCase(Locale.ROOT);
+            planVerb = line.text().split(" ", 2)[0].toLowerCase(Locale.ROOT);
         } else if (line.kind().equals("run") && !line.text().startsWith("heard: ")) {
             isRunAtWork = line.state().equals("running");
- if (isRunAtWork) {
- events.add("ran: " + planVerb);
-}
+            if (isRunAtWork) {
+                events.add("ran: " + planVerb);
+            }
         }
         Stream.concat(Stream.of(line.text()), line.remarks().stream())
                 .flatMap(String::lines)
@@ -100,8 +100,8 @@ repeat(KUBERNETES_TICKS, pods::advance);
         }
         strike(fault.kind(), fault.host() - 1);
         if (fault.kind() != Kind.LOSE_DISK) {
-pass(isRunAtWork ? MOMENT : A_WHILE);
-}
+            pass(isRunAtWork ? MOMENT : A_WHILE);
+        }
         return true;
     }
 
@@ -252,7 +252,7 @@ pass(isRunAtWork ? MOMENT : A_WHILE);
         });
         var truth = super.inspect();
         var disks = new HashMap<String, Writes>();
- pods.intactDisks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
+        pods.intactDisks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
         return new Truth(truth.acknowledged(), disks, truth.served(), truth.clusterVersion(), truth.hasNoSpaceAlarm());
     }
 
@@ -267,9 +267,13 @@ pass(isRunAtWork ? MOMENT : A_WHILE);
         var all = Stream.concat(verdict.violations().stream(), violations.stream())
                 .toList();
         if (pods.countProbeKills() > 0) {
- events.add("fault: probe-kill");
-}
- return new Verdict(night, all, Stream.concat(verdict.events().stream(), events.stream()).toList(), verdict.transcript());
+            events.add("fault: probe-kill");
+        }
+        return new Verdict(
+                night,
+                all,
+                Stream.concat(verdict.events().stream(), events.stream()).toList(),
+                verdict.transcript());
     }
 
     private IntStream ordinals() {

@@ -28,7 +28,7 @@ class PodStepsTest {
     private static final int REPAIRED = 2;
     private static final int OTHER = 3;
     private static final int SMALL_SAMPLE = 4;
- private static final long SEED_WITH_KILLING_PROBES = PodNights.FIRST_DISASTER_SEED + 2;
+    private static final long SEED_WITH_KILLING_PROBES = PodNights.FIRST_DISASTER_SEED + 2;
 
     private static final List<String> ENDS =
             List.of("outcome: done", "outcome: failed", "outcome: void", "outcome: needs-person");
@@ -199,7 +199,8 @@ class PodStepsTest {
 
     private static Night toNight(Task task, List<TimedFault> faults, Optional<Night.Stop> stop, String afterHalt) {
         var isRebuild = List.of(Operation.RECOVER, Operation.RESTORE).contains(task.operation());
- return new Night(isRebuild ? SEED_WITH_KILLING_PROBES : PodNights.FIRST_SEED,
+        return new Night(
+                isRebuild ? SEED_WITH_KILLING_PROBES : PodNights.FIRST_SEED,
                 Cluster.ofPods(3, "3.6.17"),
                 Optional.empty(),
                 task,

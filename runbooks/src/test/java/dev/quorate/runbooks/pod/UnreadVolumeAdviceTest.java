@@ -36,9 +36,10 @@ class UnreadVolumeAdviceTest {
         foundEmptyCluster();
         bot.clock.advance(Duration.ofMinutes(6));
 
-        assertThat(diagnose()).contains("look at the volume of etcd-0", "for its startup probe")
+        assertThat(diagnose())
+                .contains("look at the volume of etcd-0", "for its startup probe")
                 .doesNotContain("Give the probe", "remove member", "replace member", RESTORE);
- assertThat(nextStep()).containsSubsequence("Hold etcd-0 down now", PodTemplate.HELD_IMAGE, RECOVER);
+        assertThat(nextStep()).containsSubsequence("Hold etcd-0 down now", PodTemplate.HELD_IMAGE, RECOVER);
     }
 
     @Test
@@ -52,22 +53,29 @@ class UnreadVolumeAdviceTest {
         watch();
 
         var buttons = bot.told("console").stream()
-                .flatMap(told -> told.notice() instanceof Notice.Incident incident ? incident.report().buttons().stream() : Stream.empty());
-        assertThat(buttons).anyMatch(text -> text.startsWith(RECOVER)).noneMatch(text -> text.matches("(restore|replace|remove|accept) .*"));
+                .flatMap(told -> told.notice() instanceof Notice.Incident incident
+                        ? incident.report().buttons().stream()
+                        : Stream.empty());
+        assertThat(buttons)
+                .anyMatch(text -> text.startsWith(RECOVER))
+                .noneMatch(text -> text.matches("(restore|replace|remove|accept) .*"));
     }
 
     @Test
     void a_bot_that_never_saw_the_old_cluster_suspects_the_loss() throws InterruptedException {
         foundEmptyCluster();
 
-        assertThat(diagnose()).contains("etcd-0 may have data that the cluster lacks").doesNotContain("remove member");
+        assertThat(diagnose())
+                .contains("etcd-0 may have data that the cluster lacks")
+                .doesNotContain("remove member");
         assertThat(nextStep()).contains(RECOVER);
     }
 
     @Test
     void a_member_that_was_added_by_hand_is_no_sign_of_a_loss() throws InterruptedException {
         bot.pods.removeMember(0);
-        bot.cluster.addExternally(new Url("http", SimulatedStatefulSet.addressOf(0).value(), 2380));
+        bot.cluster.addExternally(
+                new Url("http", SimulatedStatefulSet.addressOf(0).value(), 2380));
         bot.waitAWhile();
 
         assertThat(diagnose()).contains("has never started").doesNotContain("cluster lacks", RECOVER);
@@ -79,7 +87,16 @@ class UnreadVolumeAdviceTest {
         bot.pods.loseNode(0);
         wipe(1, 2);
 
-        assertThat(nextStep()).containsSubsequence("Can etcd-0 get its volume back", "If so:", "Hold etcd-1", "Hold etcd-2", "kubelet of node-0-1", "If not:", RESTORE, "lost etcd-0");
+        assertThat(nextStep())
+                .containsSubsequence(
+                        "Can etcd-0 get its volume back",
+                        "If so:",
+                        "Hold etcd-1",
+                        "Hold etcd-2",
+                        "kubelet of node-0-1",
+                        "If not:",
+                        RESTORE,
+                        "lost etcd-0");
     }
 
     @Test
@@ -88,7 +105,9 @@ class UnreadVolumeAdviceTest {
         bot.pods.loseNode(2);
         wipe(1);
 
-        assertThat(nextStep()).containsSubsequence("Can etcd-2 get its volume back", "Hold etcd-1", "If not:", RECOVER + " lost etcd-2");
+        assertThat(nextStep())
+                .containsSubsequence(
+                        "Can etcd-2 get its volume back", "Hold etcd-1", "If not:", RECOVER + " lost etcd-2");
     }
 
     @Test
@@ -179,7 +198,8 @@ class UnreadVolumeAdviceTest {
         bot.says("alice", "abort");
         bot.awaitsAfter(told, RunState.FAILED);
 
-        assertThat(nextStep()).containsSubsequence("kubectl -n store exec etcd-0", "-copy /var/lib/etcd/member", RECOVER);
+        assertThat(nextStep())
+                .containsSubsequence("kubectl -n store exec etcd-0", "-copy /var/lib/etcd/member", RECOVER);
     }
 
     @Test
@@ -237,6 +257,4 @@ class UnreadVolumeAdviceTest {
         var answer = diagnose();
         return answer.substring(answer.lastIndexOf("\n\n"));
     }
-
-
 }

@@ -94,11 +94,14 @@ public record DataLossCures(ObservedHost host) {
                                         + ". Copy it on " + host.address()
                                         + " first. You can restore that copy with `etcdutl snapshot restore"
                                         + " --skip-hash-check`.",
-                                toCommands("cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged"))));
+                                toCommands(
+                                        "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged"))));
     }
 
     private List<String> toCommands(String line) {
-        return new StopAdvice(host.address(), host.seen()).inHelper(List.of(line)).orElse(List.of(line));
+        return new StopAdvice(host.address(), host.seen())
+                .inHelper(List.of(line))
+                .orElse(List.of(line));
     }
 
     private Cure adviseStop(String words) {

@@ -133,7 +133,7 @@ public final class ForeignDataCause implements HostCause {
         var at = host.address();
         return Stray.isCovered(host.seen(), clear, at)
                 ? List.of()
-                : SetAsideData.adviseMove(
+                : DataMove.advise(
                         "Find out whose data that is. Go on only if nobody needs it there.",
                         at,
                         host.seen(),
@@ -157,7 +157,7 @@ public final class ForeignDataCause implements HostCause {
         var name = unit.memberName().matches("[\\w.-]{1,64}")
                 ? unit.memberName()
                 : host.address().value();
-        var cures = new ArrayList<>(SetAsideData.adviseMove("", host.address(), host.seen(), "removed"));
+        var cures = new ArrayList<>(DataMove.advise("", host.address(), host.seen(), "removed"));
         cures.add(new Cure.Command(
                 "If the host should be a member again, add it.", BotCommand.add(name, host.address())));
         return cures;

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.detect.pod.ObservedPod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ public final class RebootstrappedCluster {
 
     /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys
     /// that the second one lacks.
-    static List<Snapshot> earlierSnapshots(ClusterState seen) {
+    public static List<Snapshot> earlierSnapshots(ClusterState seen) {
         return seen.catalog()
                 .undamaged()
                 .filter(snapshot -> snapshot.revision() > 1
@@ -43,8 +42,9 @@ public final class RebootstrappedCluster {
     /// members, and founders that began again with empty disks list the others so, whatever data those have.
     public static boolean isUnstartedFounder(Member member, ClusterState seen) {
         return (member.voter() && seen.lineage().heldDown().contains(member.address()))
-                || ObservedPod.at(member.address(), seen).filter(pod -> pod.isLeftOutOfLoss() || seen.lineage().continuity().openBreak().isPresent()).isPresent()
-|| (Lineage.isFounder(member.id(), seen)
+                || (seen.pod(member.address()).isPresent()
+                        && seen.lineage().continuity().openBreak().isPresent())
+                || (Lineage.isFounder(member.id(), seen)
                         && (AbsentHostCures.isUnreachable(member.address(), seen) || isFoundedAgain(seen)));
     }
 

@@ -1,4 +1,4 @@
-/// Detects data that is lost, damaged, different between members, or too large for the quota.
+/// Detects a member's data that is lost, damaged or foreign, deleted keys, and a database too large for its quota.
 @NullMarked
 package dev.quorate.core.detect.data;
 

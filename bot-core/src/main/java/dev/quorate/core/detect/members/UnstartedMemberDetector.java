@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -63,6 +64,9 @@ public final class UnstartedMemberDetector implements Detector {
                         && !member.started()
                         && seen.answeringAs(member.id()).isEmpty()
                         && !hasOwnWal(member, seen)
+                        && ObservedPod.at(member.address(), seen)
+                                .filter(ObservedPod::isLeftOutOfLoss)
+                                .isEmpty()
                         && !RebootstrappedCluster.isUnstartedFounder(member, seen));
     }
 

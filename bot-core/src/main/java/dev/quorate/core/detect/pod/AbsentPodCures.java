@@ -7,7 +7,8 @@ import dev.quorate.core.finding.Finding;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A pod that cannot run may have the best copy on its volume. So advice asks for it before any cure that leaves it out.
+/// A pod that cannot run may have the best copy on its volume. So advice asks for it before any cure that leaves it
+/// out.
 public record AbsentPodCures(ClusterState seen) {
 
     /// Returns the pods that a recovery or a restore could not read.
@@ -22,35 +23,47 @@ public record AbsentPodCures(ClusterState seen) {
             return otherwise;
         }
         var starting = absent.stream()
-                .filter(pod -> pod.host().isUp() || DownPodDetector.findCause(pod).filter(DownPodDetector::isPodStarting).isPresent())
+                .filter(pod -> pod.host().isUp()
+                        || DownPodDetector.findCause(pod)
+                                .filter(DownPodDetector::isPodStarting)
+                                .isPresent())
                 .toList();
         if (!starting.isEmpty()) {
-            return afterHolds(List.of(new Cure.ByHand("Kubernetes is replacing " + listNames(starting)
-                    + ". Wait a minute, and ask `diagnose` again.")));
+            return afterHolds(List.of(new Cure.ByHand(
+                    "Kubernetes is replacing " + listNames(starting) + ". Wait a minute, and ask `diagnose` again.")));
         }
         var question = absent.stream().anyMatch(ObservedPod::isStranded)
-                ? "Can " + Amounts.plural(absent.size(), "", "at least one of ") + listNames(absent) + " get its volume back, on its own node or on another?"
+                ? "Can " + Amounts.plural(absent.size(), "", "at least one of ") + listNames(absent)
+                        + " get its volume back, on its own node or on another?"
                 : "Can you repair what keeps " + listNames(absent) + " from starting?";
         return List.of(new Cure.Choice(question, afterHolds(adviseBringBack(absent.getFirst())), otherwise));
     }
 
     private static List<Cure> adviseBringBack(ObservedPod pod) {
-        var cures = pod.node().filter(_ -> pod.isNodeLost())
+        var cures = pod.node()
+                .filter(_ -> pod.isNodeLost())
                 .map(node -> List.of(
                         LostNodeCause.adviseCheck(node),
-                        LostNodeCause.adviseMove(pod, node).withPrefix("If it does not return, and the volume is not local, move the pod. ")))
+                        LostNodeCause.adviseMove(pod, node)
+                                .withPrefix("If it does not return, and the volume is not local, move the pod. ")))
                 .or(() -> DownPodDetector.findCause(pod).map(Finding::cures))
                 .orElse(List.of());
         return cures.isEmpty()
                 ? List.of(pod.describe("Read the pod's state and its events:"))
-                : cures.stream().flatMap(cure -> cure instanceof Cure.Choice choice ? choice.yes().stream() : Stream.of(cure)).toList();
+                : cures.stream()
+                        .flatMap(cure -> cure instanceof Cure.Choice choice ? choice.yes().stream() : Stream.of(cure))
+                        .toList();
     }
 
-    /// etcd starts by itself in a pod that is back, so the pods that could outvote or overwrite its data are held first.
+    /// etcd starts by itself in a pod that is back, so the pods that could outvote or overwrite its data are held
+    /// first.
     private List<Cure> afterHolds(List<Cure> cures) {
         var holds = ObservedPod.all(seen)
-                .filter(pod -> pod.canRunHelper() && !pod.isHeld() && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
-                .map(pod -> new PodRepairs(pod).hold("Hold " + pod.name() + " down first. It lacks writes, and could overrule a pod that has them:"));
+                .filter(pod ->
+                        pod.canRunHelper() && !pod.isHeld() && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
+                .map(pod -> new PodRepairs(pod)
+                        .hold("Hold " + pod.name()
+                                + " down first. It lacks writes, and could overrule a pod that has them:"));
         return Stream.concat(holds, cures.stream()).toList();
     }
 

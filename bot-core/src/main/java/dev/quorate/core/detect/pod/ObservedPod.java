@@ -42,11 +42,13 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     public static Stream<ObservedPod> all(ClusterState seen) {
-        return ObservedHost.all(seen).flatMap(host -> of(host).stream());
+        return seen.hosts().stream().anyMatch(host -> host.pod().isPresent())
+                ? ObservedHost.all(seen).flatMap(host -> of(host).stream())
+                : Stream.empty();
     }
 
     public static Optional<ObservedPod> at(Address address, ClusterState seen) {
-        return ObservedHost.at(address, seen).flatMap(ObservedPod::of);
+        return seen.pod(address).flatMap(_ -> ObservedHost.at(address, seen)).flatMap(ObservedPod::of);
     }
 
     public String name() {
@@ -178,9 +180,8 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     public boolean mayHaveUnreadData() {
         return host.data().isEmpty()
                 && Copy.on(host.address(), seen()).isEmpty()
-                && !isReportedEmpty()
                 && DownPodDetector.findCause(this)
-                        .filter(DamagedDataCause::barsRecovery)
+                        .filter(cause -> saysEmpty(cause) || DamagedDataCause.barsRecovery(cause))
                         .isEmpty();
     }
 
@@ -197,15 +198,19 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return seen().lastMemberList().stream()
                 .filter(member -> member.isAt(host.address()))
                 .findFirst()
-                .map(member -> loss.servedBy().contains(member.id()) && !loss.holders().contains(member.id()))
+                .map(member ->
+                        loss.servedBy().contains(member.id()) && !loss.holders().contains(member.id()))
                 .orElseGet(() -> host.logLines().stream()
                         .anyMatch(line -> line.at().isAfter(loss.lost().at()) && StartLog.READY_LINE.matches(line)));
     }
 
     /// Whether the others serve without it, and lack writes. It may then be down only because it still has them.
     public boolean isLeftOutOfLoss() {
-        return !host.isUp() && !hasServedSinceLoss()
-                && host.quorum().filter(clear -> new Copies(seen(), clear).lost().isPresent() || seemsForgotten()).isPresent();
+        return !host.isUp()
+                && !hasServedSinceLoss()
+                && host.quorum()
+                        .filter(clear -> new Copies(seen(), clear).lost().isPresent() || seemsForgotten())
+                        .isPresent();
     }
 
     /// Whether the cluster lists its member as never started, though the pod ran long before any etcd that serves. That
@@ -215,17 +220,23 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return hasRun()
                 && host.data().isEmpty()
                 && host.findUnstartedMember().filter(Member::voter).isPresent()
-                && all(seen()).filter(other -> other.host.isUp()).allMatch(other -> other.hasStatus(status ->
-                        status.state() instanceof PodFacts.Running(var since) && since.isAfter(created.plus(RECENT))));
+                && all(seen())
+                        .filter(other -> other.host.isUp())
+                        .allMatch(other ->
+                                other.hasStatus(status -> status.state() instanceof PodFacts.Running(var since)
+                                        && since.isAfter(created.plus(RECENT))));
     }
 
     /// Whether its etcd is down, and has shown that it found no data.
     public boolean isReportedEmpty() {
         return !host.isUp()
                 && DownPodDetector.findCause(this)
-                        .map(Finding::code)
-                        .filter(List.of(WipedDataCause.DATA_WIPED, EmptyStartCause.VOTES_EMPTY)::contains)
+                        .filter(ObservedPod::saysEmpty)
                         .isPresent();
+    }
+
+    private static boolean saysEmpty(Finding cause) {
+        return List.of(WipedDataCause.DATA_WIPED, EmptyStartCause.VOTES_EMPTY).contains(cause.code());
     }
 
     /// Whether a plan or the printed commands have stopped etcd's container.
@@ -378,9 +389,14 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// A survivor takes the snapshot of a leader that lacks its writes, once that leader's log is longer than its own.
     /// Empty if the hold would run a hook that may delete the data.
     public Optional<Cure> holdAgainstLeader() {
-        return isHeld() || !isLeftOutOfLoss() || leavesAtStop() || new PreStopHook(this).findDoubt().isPresent()
+        return isHeld()
+                        || !isLeftOutOfLoss()
+                        || leavesAtStop()
+                        || new PreStopHook(this).findDoubt().isPresent()
                 ? Optional.empty()
-                : Optional.of(new PodRepairs(this).hold("Hold " + name() + " down now, before the leader overwrites its data. It serves no client:"));
+                : Optional.of(new PodRepairs(this)
+                        .hold("Hold " + name()
+                                + " down now, before the leader overwrites its data. It serves no client:"));
     }
 
     /// Empty unless an operator owns the StatefulSet. It would fight any repair by hand.

@@ -45,7 +45,11 @@ final class PodDataCause implements PodCause {
 
     /// The log of a held pod is older than whatever a plan has put on its volume since.
     private static Optional<Finding> detectDataFault(ObservedPod pod) {
-        var hasKeys = pod.host().data().flatMap(data -> Copy.of(data, pod.seen().lineage())).filter(copy -> !copy.isEmpty()).isPresent();
+        var hasKeys = pod.host()
+                .data()
+                .flatMap(data -> Copy.of(data, pod.seen().lineage()))
+                .filter(copy -> !copy.isEmpty())
+                .isPresent();
         return detectFullVolume(pod)
                 .or(() -> hasKeys ? Optional.empty() : detectInLog(pod))
                 .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
@@ -120,7 +124,8 @@ final class PodDataCause implements PodCause {
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
         if (pod.isLeftOutOfLoss() || (host.quorum().isEmpty() && isBeingRebuilt(pod))) {
-            return finding.meaning(finding.meaning() + " Delete no held pod, because pods that lack data could overrule one that has it.");
+            return finding.meaning(finding.meaning()
+                    + " Delete no held pod, because pods that lack data could overrule one that has it.");
         }
         if (host.quorum().isEmpty()) {
             return finding.curedBy(new Cure.Choice(
@@ -141,7 +146,7 @@ final class PodDataCause implements PodCause {
         var unexplained =
                 held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
         return held.size() >= pod.set().replicas()
- || pod.seen().lineage().continuity().openBreak().isPresent()
+                || pod.seen().lineage().continuity().openBreak().isPresent()
                 || 2 * unexplained > pod.set().replicas();
     }
 

@@ -63,8 +63,8 @@ public record PodObstacles(ObservedPod pod) {
     /// container may run in which an unknown one could be read.
     public List<Obstacle> listForRebuild() {
         var all = new ArrayList<>(listForJoin());
- findRollout().ifPresent(all::remove);
- findRolloutBeforeRebuild().ifPresent(all::add);
+        findRollout().ifPresent(all::remove);
+        findRolloutBeforeRebuild().ifPresent(all::add);
         if (pod.set().replicas() == 1) {
             findOrderedPolicy().ifPresent(all::remove);
             findHidingService().ifPresent(all::remove);
@@ -247,7 +247,8 @@ public record PodObstacles(ObservedPod pod) {
                 ? Optional.empty()
                 : Optional.of(beforeAskingAgain(
                         "I cannot tell which image " + pod.name() + " had before it was held.",
-                        pod.kubectl("Put that image in place of IMAGE:",
+                        pod.kubectl(
+                                "Put that image in place of IMAGE:",
                                 "annotate pod " + pod.name() + " " + PodTemplate.IMAGE_ANNOTATION + "=IMAGE")));
     }
 
@@ -255,15 +256,14 @@ public record PodObstacles(ObservedPod pod) {
     private Cure adviseOnRollout(int keep) {
         var set = pod.set();
         var name = set.name().name();
-        return ObservedPod.all(pod.seen())
-                            .allMatch(other -> other.host().isUp())
-                    ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
-                    : pod.kubectl(
-                            "Pause it. After the repair, set the partition back to "
-                                    + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
-                            "patch statefulset " + name
-                                    + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
-                                    + "}}}}'");
+        return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp())
+                ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
+                : pod.kubectl(
+                        "Pause it. After the repair, set the partition back to "
+                                + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
+                        "patch statefulset " + name
+                                + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
+                                + "}}}}'");
     }
 
     /// This pod if it is down, and the others that restart in vain, since one plan replaces them all.

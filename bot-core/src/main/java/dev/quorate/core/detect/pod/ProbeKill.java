@@ -56,7 +56,8 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
         var hasQuorum = pod.host().quorum().isPresent();
         if (pod.isLeftOutOfLoss()) {
             return describe(CONSEQUENCE, "kubelet has killed etcd in " + pod.name() + " for its " + name() + " probe.")
-                    .meaning("The others seem to have lost data, and a member that still has it cannot follow them. Keep its volume.");
+                    .meaning("The others seem to have lost data, and a member that still has it cannot follow them."
+                            + " Keep its volume.");
         }
         if (wasDatabaseFull()) {
             return blameCluster("the database is full");

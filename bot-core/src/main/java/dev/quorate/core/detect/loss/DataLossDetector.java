@@ -1,4 +1,4 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
@@ -63,8 +64,9 @@ public final class DataLossDetector implements Detector {
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(new LostDataFinding(copies, then).build()));
             if (copies.lost().isEmpty()) {
-                ObservedPod.all(seen).filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())
-                    .forEach(pod -> found.add(forgottenPodFinding(pod, seen)));
+                ObservedPod.all(seen)
+                        .filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())
+                        .forEach(pod -> found.add(forgottenPodFinding(pod, seen)));
             }
             for (var view : seen.hosts()) {
                 var host = view.address();
@@ -86,9 +88,13 @@ public final class DataLossDetector implements Detector {
 
     private static Finding forgottenPodFinding(ObservedPod pod, ClusterState seen) {
         var host = pod.host().address();
-        return DATA_AHEAD.on(host, pod.name() + " may have data that the cluster lacks.")
-                .shownBy(pod.host().evidence("The member list has it as never started, but its pod is older than every etcd that serves."))
-                .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any member.")
+        return DATA_AHEAD
+                .on(host, pod.name() + " may have data that the cluster lacks.")
+                .shownBy(pod.host()
+                        .evidence("The member list has it as never started, but its pod is older than every etcd"
+                                + " that serves."))
+                .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any"
+                        + " member.")
                 .curedBy(new AbsentPodCures(seen).adviseBringBackOrElse(new RebuildSource(seen).adviseUnread(host)));
     }
 
@@ -111,14 +117,15 @@ public final class DataLossDetector implements Detector {
         var absent = new AbsentPodCures(seen);
         return absent.pods().isEmpty()
                 ? List.of(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)))
-                : absent.adviseBringBackOrElse(List.of(RebuildSource.offer("Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
+                : absent.adviseBringBackOrElse(List.of(RebuildSource.offer(
+                        "Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
     }
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {
         var seen = copies.seen();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
         var rejoin = isMember ? BotCommand.replace(host) : BotCommand.add(host, seen);
-        var cures = new ArrayList<>(SetAsideData.adviseMove("", host, seen, "second"));
+        var cures = new ArrayList<>(DataMove.advise("", host, seen, "second"));
         cures.add(new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
         return cures;
     }

@@ -1,4 +1,4 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;

@@ -1,4 +1,4 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;

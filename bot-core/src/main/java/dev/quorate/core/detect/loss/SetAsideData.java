@@ -1,6 +1,5 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -8,6 +7,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,36 +18,26 @@ public record SetAsideData(ClusterState seen) {
 
     /// Returns how to recover from a directory that is ahead of `best`, or else the `usual` cures, which use `best`.
     public List<Cure> adviseIfAhead(Copy best, List<Cure> usual) {
-        var ahead = new KeptCopies(seen).recoverableCopies()
+        var ahead = new KeptCopies(seen)
+                .recoverableCopies()
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
         for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
-            var focus = findFocus(aside.host(), seen);
-            if (focus.isPresent() && seen.unit(aside.host()).filter(HostView.UnitFacts::masked).isEmpty()) {
+            var focus = DataMove.findFocus(aside.host(), seen);
+            if (focus.isPresent()
+                    && seen.unit(aside.host())
+                            .filter(HostView.UnitFacts::masked)
+                            .isEmpty()) {
                 return adviseRecovery(aside, focus.get());
             }
         }
         return usual;
     }
 
-    /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
-    public static List<Cure> adviseMove(String why, Address host, ClusterState seen, String label) {
-        return findFocus(host, seen).map(focus -> focus.moveAside(label))
-                .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
-                .orElse(List.of());
-    }
-
-    /// Returns what has the commands that set a member's data aside, and that put it back.
-    private static Optional<HostFocus> findFocus(Address host, ClusterState seen) {
-        return seen.data(host).flatMap(data -> seen.unit(host)
-                .map(unit -> new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse("")))
-                .or(() -> seen.pod(host).map(pod -> new HostFocus(host, pod.name(), data.path(), pod.template().walDirectory()))));
-    }
-
     private List<Cure> adviseRecovery(AsideCopy aside, HostFocus focus) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
-        
+
         var lines = new ArrayList<String>();
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));
@@ -68,6 +58,4 @@ public record SetAsideData(ClusterState seen) {
                 new RebuildSource(seen).recoverCommand(host)));
         return cures;
     }
-
-
 }

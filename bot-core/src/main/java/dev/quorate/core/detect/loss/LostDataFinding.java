@@ -1,4 +1,4 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -91,8 +92,11 @@ record LostDataFinding(Copies copies, Sighting then) {
                 .map(snapshot -> RestoreReach.of(snapshot, seen()))
                 .map(reach -> reach.usesLog() ? "my change log" : "the snapshot " + describe(reach.snapshot()))
                 .distinct();
-        var volumes = ObservedPod.all(seen()).filter(ObservedPod::mayHaveUnreadData).map(pod -> "the volume of " + pod.name());
-        var kept = Stream.of(volumes, snapshots, new KeptCopies(seen()).setAside().stream()).flatMap(places -> places)
+        var volumes = ObservedPod.all(seen())
+                .filter(ObservedPod::mayHaveUnreadData)
+                .map(pod -> "the volume of " + pod.name());
+        var kept = Stream.of(volumes, snapshots, new KeptCopies(seen()).setAside().stream())
+                .flatMap(places -> places)
                 .toList();
         if (!kept.isEmpty()) {
             return "To find the missing data, look at " + String.join(", ", kept) + ".";
@@ -147,7 +151,11 @@ record LostDataFinding(Copies copies, Sighting then) {
         var away = seen.voterHosts().stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
-        var usual = furthest.map(this::adviseRestore).or(() -> adviseAccepting(away.isEmpty() && new AbsentPodCures(seen).pods().isEmpty())).stream()
+        var usual = furthest
+                .map(this::adviseRestore)
+                .or(() -> adviseAccepting(
+                        away.isEmpty() && new AbsentPodCures(seen).pods().isEmpty()))
+                .stream()
                 .toList();
         var best = furthest.map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));

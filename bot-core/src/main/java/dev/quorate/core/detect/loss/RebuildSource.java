@@ -1,4 +1,4 @@
-package dev.quorate.core.detect.data;
+package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
@@ -25,15 +25,20 @@ public record RebuildSource(ClusterState seen) {
     public List<Address> absentHosts() {
         return seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> AbsentHostCures.isUnreachable(host, seen) || isEtcdUninstalled(host) || ObservedPod.at(host, seen).filter(ObservedPod::isStranded).isPresent())
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen)
+                        || isEtcdUninstalled(host)
+                        || ObservedPod.at(host, seen)
+                                .filter(ObservedPod::isStranded)
+                                .isPresent())
                 .toList();
     }
 
     /// The hosts that a recovery or a restore must be told to leave out.
     private List<Address> unreachableHosts() {
         return Stream.concat(
-                absentHosts().stream().filter(host -> AbsentHostCures.isUnreachable(host, seen)),
-                new AbsentPodCures(seen).pods().stream().map(pod -> pod.host().address()))
+                        absentHosts().stream().filter(host -> AbsentHostCures.isUnreachable(host, seen)),
+                        new AbsentPodCures(seen)
+                                .pods().stream().map(pod -> pod.host().address()))
                 .toList();
     }
 
@@ -54,11 +59,12 @@ public record RebuildSource(ClusterState seen) {
     /// An unread pod comes first if the best known copy lacks writes. Otherwise the recovery compares the two.
     public Optional<Address> bestSurvivor(Predicate<Address> isFit) {
         var known = rankSurvivors().stream().filter(isFit).findFirst();
-        var isAfterLoss = known.flatMap(host -> ObservedPod.at(host, seen)).filter(ObservedPod::hasServedSinceLoss).isPresent();
-        return unreadPods().stream()
-                .filter(_ -> known.isEmpty() || isAfterLoss || findBetterRestore(known).isPresent())
-                .findFirst()
-                .or(() -> known);
+        var isAfterLoss = known.flatMap(host -> ObservedPod.at(host, seen))
+                .filter(ObservedPod::hasServedSinceLoss)
+                .isPresent();
+        return known.isEmpty() || isAfterLoss || findBetterRestore(known).isPresent()
+                ? unreadPods().stream().findFirst().or(() -> known)
+                : known;
     }
 
     /// The furthest first.
@@ -76,14 +82,17 @@ public record RebuildSource(ClusterState seen) {
     public List<Address> unreadPods() {
         return ObservedPod.all(seen)
                 .filter(pod -> pod.canRunHelper() && (pod.mayHaveUnreadData() || answersApart(pod)))
-                .sorted(Comparator.comparing(ObservedPod::hasServedSinceLoss).thenComparing(pod -> !pod.host().isMember()))
+                .sorted(Comparator.comparing(ObservedPod::hasServedSinceLoss)
+                        .thenComparing(pod -> !pod.host().isMember()))
                 .map(pod -> pod.host().address())
                 .toList();
     }
 
     /// A survivor may answer, and ignore a leader that lacks its writes.
     private boolean answersApart(ObservedPod pod) {
-        return pod.isLeftOutOfLoss() && pod.host().data().isEmpty() && mayHaveData(pod.host().address());
+        return pod.isLeftOutOfLoss()
+                && pod.host().data().isEmpty()
+                && mayHaveData(pod.host().address());
     }
 
     private boolean mayHaveData(Address host) {
@@ -126,12 +135,15 @@ public record RebuildSource(ClusterState seen) {
         return new Cure.Command(words + leftOut, command);
     }
 
-    /// Advises a recovery from a pod beside a cluster that serves. Its approval may come too late, so the holds are first.
+    /// Advises a recovery from a pod beside a cluster that serves. Its approval may come too late, so the holds are
+    /// first.
     List<Cure> adviseUnread(Address source) {
         var holds = unreadPods().stream()
                 .flatMap(host -> ObservedPod.at(host, seen).flatMap(ObservedPod::holdAgainstLeader).stream());
-        var recovery = offer("I have not read the volume of " + source + ", which may still have the lost writes."
-                + " A recovery reads it first, and stops the cluster only if it has them.", recoverCommand(source));
+        var recovery = offer(
+                "I have not read the volume of " + source + ", which may still have the lost writes."
+                        + " A recovery reads it first, and stops the cluster only if it has them.",
+                recoverCommand(source));
         return Stream.concat(holds, Stream.of(recovery)).toList();
     }
 }

@@ -1,0 +1,39 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.Optional;
+
+/// The move of a member's data by hand, on a host or in a held pod.
+public final class DataMove {
+    private DataMove() {}
+
+    /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
+    public static List<Cure> advise(String why, Address host, ClusterState seen, String label) {
+        return findFocus(host, seen)
+                .map(focus -> focus.moveAside(label))
+                .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
+                .orElse(List.of());
+    }
+
+    /// Returns what has the commands that set a member's data aside, and that put it back.
+    public static Optional<HostFocus> findFocus(Address host, ClusterState seen) {
+        return seen.data(host)
+                .flatMap(data -> seen.unit(host)
+                        .map(unit -> new HostFocus(
+                                host,
+                                unit.name(),
+                                data.path(),
+                                unit.walDirectory().orElse("")))
+                        .or(() -> seen.pod(host)
+                                .map(pod -> new HostFocus(
+                                        host,
+                                        pod.name(),
+                                        data.path(),
+                                        pod.template().walDirectory()))));
+    }
+}
