@@ -10,6 +10,8 @@ accepted='established TCP streaming connection'
 rejected='permanently removed|ID mismatch'
 
 if has_data; then
+  # The trial needs a healthy majority without this pod.
+  ask_others endpoint health >/dev/null 2>&1 || exec "$@"
   echo "$ETCD_NAME has data, and tries whether it is still a member"
   trial=$(mktemp)
   etcd >>"$trial" 2>&1 &

@@ -28,6 +28,13 @@ final class StartScriptTest {
     }
 
     @Test
+    void a_warning_of_etcdctl_about_its_variables_is_no_line_of_etcd() {
+        var warning = "{\"level\":\"warn\",\"environment-variable\":\"ETCDCTL_API=3\"}";
+
+        assertThat(script(false, SCRIPT, warning).hasHandedOver()).isFalse();
+    }
+
+    @Test
     void a_verbose_script_shows_the_lines_of_its_trial_start() {
         assertThat(script(true, SCRIPT, ETCD).hasHandedOver()).isFalse();
         assertThat(script(true, SCRIPT, ETCD, HANDOVER, ETCD).hasHandedOver()).isTrue();

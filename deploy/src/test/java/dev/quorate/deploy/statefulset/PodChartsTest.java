@@ -118,6 +118,15 @@ final class PodChartsTest {
     }
 
     @Test
+    void letsNoLearnerJoinUntilTheScriptOfTheRecoveredPodHasEnded() {
+        var steps = plan(bitnami("wiped").spreadFault(), "recover cluster from etcd-0").steps().stream()
+                .map(step -> step.after().getClass().getSimpleName())
+                .filter(List.of("Recreated", "ScriptEnded", "HasClusterData")::contains);
+
+        assertThat(steps).startsWith("Recreated", "ScriptEnded", "HasClusterData");
+    }
+
+    @Test
     void stopsTheNextPodOnlyWhenTheScriptHasEndedAndTheLastPodIsReady() {
         var steps = plan(bitnami("healthy"), "restart members").steps().stream()
                 .map(step -> step.after().getClass().getSimpleName())

@@ -64,10 +64,8 @@ record RejoinPlanner(
 
     /// `toVoter` makes the steps of one join. `disabled` are the hosts that are to start etcd at boot again.
     List<Step> steps(List<JoinSteps> joinings, Function<JoinSteps, List<Step>> toVoter, List<Launcher> disabled) {
-        var steps = new ArrayList<Step>();
-        if (cluster.memberHosts().size() == 1) {
-            steps.addAll(first.awaitClients());
-        }
+        // With a password, Bitnami's script restarts etcd, and a learner that starts just then would exit.
+        var steps = new ArrayList<>(first.awaitClients());
         var voters = 1;
         for (var joining : joinings) {
             var enabling = joining.place().asHost().filter(host -> disabled.contains(host.launcher()));
@@ -78,10 +76,6 @@ record RejoinPlanner(
                     voters == 1 && !version.hasLearners()
                             ? joining.joinAsSecondVoter(log.member())
                             : toVoter.apply(joining));
-            if (voters == 1) {
-                // Bitnami's script hands over to etcd only once a peer has connected.
-                steps.addAll(first.awaitClients());
-            }
             steps.add(VerifySteps.allRecovered(ask, ++voters));
             steps.addAll(joining.cleanUpSteps());
             enabling.filter(host -> !host.launcher().startsOnlyIfEnabled())
