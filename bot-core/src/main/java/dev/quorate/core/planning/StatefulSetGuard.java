@@ -1,6 +1,5 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -75,11 +74,9 @@ final class StatefulSetGuard {
         if (byHand.steps().size() < plan.steps().size()) {
             words.add("With the Role I would keep those, which no tool of etcd can do.");
         }
-        // A run halts to learn an unknown id. The commands need no id, and have no `abort`.
-        var lacksId = plan.clusterId().equals(new ClusterId(0));
+
         byHand.typedRemarks().all().stream()
                 .filter(Remark::isWarning)
-                .filter(warning -> !(lacksId && warning.words().contains("`abort`")))
                 .forEach(warning -> words.add(loss.withoutRecoveryLoss(warning.words())));
         return words.toString();
     }

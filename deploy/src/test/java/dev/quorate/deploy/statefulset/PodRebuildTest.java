@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Plan;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -160,6 +161,20 @@ final class PodRebuildTest {
                 .containsSubsequence("could mean two things", "from before.db", "from after.db")
                 .doesNotContain(TOOL);
         assertThat(cluster.refuse("restore cluster from before.db").script()).contains("/before.db", TOOL);
+    }
+
+    @Test
+    void printsNoRestoreOfAnEarlierSnapshotForAMomentThatIsNotReplayed() {
+        var cluster = new RecordedCluster("healthy");
+        var at = cluster.api.recordedAt().minus(Duration.ofHours(3));
+        cluster.logChangesSince(new Snapshot(at, "/base.db", 1 << 20, SHA256, 100));
+
+        assertThat(cluster.refuse("restore cluster from 300").text())
+                .contains("Ask `restore cluster from 300`")
+                .doesNotContain(TOOL);
+        assertThat(cluster.allowRepairs().plan("restore cluster from 300"))
+                .isInstanceOfSatisfying(
+                        Plan.class, plan -> assertThat(plan.remarks()).contains("The data goes back to revision 300."));
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -31,6 +33,7 @@ import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -49,6 +52,7 @@ public final class RecordedCluster {
     private List<String> pods = ScriptedEtcd.PODS;
     private Optional<Sighting> before = Optional.empty();
     private Optional<RepairAccess> repairs = Optional.empty();
+    private ChangeLogState changeLog = ChangeLogState.OFF;
 
     /// It takes only dry runs and reviews, and has the scripts.
     final WritableKubernetes writer = new WritableKubernetes("healthy");
@@ -184,6 +188,16 @@ public final class RecordedCluster {
         return this;
     }
 
+    /// Keeps the snapshot, and a change log from there up to now.
+    RecordedCluster logChangesSince(Snapshot base) {
+        etcd.keep(base);
+        var first = new ChangeLogState.Position(base.revision(), base.at());
+        var last = new ChangeLogState.Position(ScriptedEtcd.REVISION, clock.now());
+        var span = new ChangeLogState.Span(ScriptedEtcd.CLUSTER, first, last, List.of(base), false);
+        changeLog = new ChangeLogState(true, List.of(span), List.of(), Map.of(), List.of(), Optional.empty());
+        return this;
+    }
+
     RecordedCluster rememberQuorum() {
         before = Optional.of(new Sighting(ScriptedEtcd.CLUSTER, ScriptedEtcd.REVISION, 1, clock.now()));
         return this;
@@ -257,7 +271,13 @@ public final class RecordedCluster {
     private ClusterState observe(ClusterReader reader, Set<Detail> details) {
         try {
             return new Observer(clock)
-                    .observe(reader, new Purpose.ForAnswer(List.of(), seen -> seen.with(before)), details);
+                    .observe(
+                            reader,
+                            new Purpose.ForAnswer(
+                                    List.of(),
+                                    seen -> seen.with(before)
+                                            .with(seen.schedule().with(changeLog))),
+                            details);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

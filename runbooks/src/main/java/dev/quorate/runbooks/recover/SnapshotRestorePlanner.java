@@ -78,8 +78,11 @@ record SnapshotRestorePlanner(
             steps.addAll(sendSteps(newCluster, _ -> new Check.Anything()));
         }
         steps.addAll(stopSteps(newCluster));
+        if (servingCluster().isEmpty() && cluster.isStatefulSet()) {
+            steps.addAll(sendSteps(newCluster, Launcher::stoppedCheck));
+        }
         places.forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
-        if (servingCluster().isEmpty()) {
+        if (servingCluster().isEmpty() && !cluster.isStatefulSet()) {
             steps.addAll(sendSteps(newCluster, place -> new HostCheck.NoData(place.address(), place.dataDirectory())));
         }
         steps.addAll(newCluster.restoreAndStartSteps(genesis));

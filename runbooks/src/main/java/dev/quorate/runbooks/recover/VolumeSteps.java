@@ -107,9 +107,8 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         var unread = "I read the volume of " + chosen.address() + " only after the approval. ";
         if (chosen.log().cluster().equals(new ClusterId(0))) {
             return Remark.of(
-                    Remark.Kind.WARNING,
-                    unread
-                            + "I have never seen this cluster serve, so this run halts once it has read the cluster's"
+                    Remark.Kind.NOTE,
+                    unread + "I have never seen this cluster serve, so this run halts once it has read the cluster's"
                             + " id. Then say `abort`, and ask again.");
         }
         var revision = expectedRevision(chosen);

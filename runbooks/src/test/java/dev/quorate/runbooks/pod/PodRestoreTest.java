@@ -112,6 +112,18 @@ class PodRestoreTest {
     }
 
     @Test
+    void a_missing_tool_is_found_before_any_data_is_moved() throws InterruptedException {
+        stage.saveSnapshot();
+        stage.wipe(1, 2);
+        pods.removeRestoreTool();
+
+        stage.run(RESTORE, RunState.NEEDS_PERSON);
+
+        assertThat(bot.kinds()).contains("RunRestoreTool");
+        stage.assertNoDataMoved();
+    }
+
+    @Test
     void a_small_volume_is_found_before_the_snapshot_is_sent() throws InterruptedException {
         stage.saveSnapshot();
         pods.setFreeBytes(1, 1 << 20);

@@ -10,8 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// How a copy of a pod's container must differ, so that its etcd joins the cluster. Plans and printed commands both
-/// ask here.
+/// How a copy of a pod's container must differ, so that its etcd joins the cluster.
 ///
 /// - `members`: the value of `initial-cluster`, with the new member
 public record JoinSettings(ObservedPod pod, String members) {

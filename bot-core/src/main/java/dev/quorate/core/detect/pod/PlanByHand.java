@@ -138,6 +138,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
                 .flatMap(send -> seen.catalog().all().stream()
                         .filter(one -> one.path().equals(send.fileName()))
                         .findFirst())
+                .filter(file -> file.isReplayed() || !plan.typedRemarks().has(Remark.Kind.MOMENT))
                 .filter(seen.catalog()::isOnDisk);
     }
 
