@@ -171,9 +171,8 @@ public record KeptCopies(ClusterState seen) {
                 + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
     }
 
-    /// The directories from which a cluster could be rebuilt. Only their revision is known, and a high one may be of
-    /// another history. So these are only a recovery's copy of its survivor and the last data of a host, and neither
-    /// if a restore has come since.
+    /// The directories to rebuild from. A high revision may be of another history, so these are only a recovery's copy
+    /// of its survivor and the last data of a host, and neither if a restore has come since.
     public Stream<AsideCopy> recoverableCopies() {
         return seen.aside().stream().filter(this::isOfThisHistory);
     }

@@ -194,9 +194,7 @@ class UnreadVolumeAdviceTest {
         recoverAndDamageAll();
 
         assertThat(run(RESTORE + " latest")).contains("etcd-0 has revision 46 in", "-copy");
-        var told = bot.told();
-        bot.says("alice", "abort");
-        bot.awaitsAfter(told, RunState.FAILED);
+        abort();
 
         assertThat(nextStep())
                 .containsSubsequence("kubectl -n store exec etcd-0", "-copy /var/lib/etcd/member", RECOVER);
@@ -210,6 +208,36 @@ class UnreadVolumeAdviceTest {
         run(RESTORE + " latest");
 
         assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
+    @Test
+    void damaged_data_beside_an_empty_cluster_is_moved_out_of_the_way_of_a_restore() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.damageDatabase(0);
+        wipe(1, 2);
+        run(RESTORE + " latest");
+        abort();
+
+        assertThat(nextStep()).contains("kubectl -n store exec etcd-0", "/var/lib/etcd/member.damaged");
+    }
+
+    @Test
+    void a_survivor_that_turns_out_older_than_a_snapshot_is_no_longer_the_source() throws InterruptedException {
+        bot.pods.hold(0);
+        bot.waitAWhile();
+        IntStream.range(0, 5).forEach(_ -> bot.cluster.write());
+        saveAndWrite();
+        wipe(1, 2);
+        run(RECOVER);
+        abort();
+
+        assertThat(nextStep()).contains("I can restore newer data than etcd-0 has").doesNotContain(RECOVER);
+    }
+
+    private void abort() throws InterruptedException {
+        var told = bot.told();
+        bot.says("alice", "abort");
+        bot.awaitsAfter(told, RunState.FAILED);
     }
 
     private void recoverAndDamageAll() throws InterruptedException {

@@ -6,7 +6,9 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
@@ -18,6 +20,8 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
@@ -114,11 +118,26 @@ public final class DataLossDetector implements Detector {
     }
 
     private static List<Cure> adviseRecovery(Address host, ClusterState seen) {
+        var move = ObservedPod.at(host, seen).map(pod -> adviseMoveIfUnfit(pod.host())).orElse(List.of());
+        if (!move.isEmpty()) {
+            return Stream.concat(move.stream(), Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE))).toList();
+        }
         var absent = new AbsentPodCures(seen);
         return absent.pods().isEmpty()
                 ? List.of(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)))
                 : absent.adviseBringBackOrElse(List.of(RebuildSource.offer(
                         "Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
+    }
+
+    /// No plan takes another source while this data is in place.
+    private static List<Cure> adviseMoveIfUnfit(ObservedHost host) {
+        var at = host.address();
+        if (new DamagedDataCause().detect(host).filter(DamagedDataCause::barsRecovery).isPresent()) {
+            return DataMove.advise("etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
+        }
+        return new RebuildSource(host.seen()).findBetterRestore(Optional.of(at))
+                .map(_ -> DataMove.advise("I can restore newer data than " + at + " has.", at, host.seen(), "older"))
+                .orElse(List.of());
     }
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {
