@@ -14,8 +14,8 @@ public record StartScript(PodFacts pod, List<LogLine> log) {
     private static final String HANDOVER = "** Starting etcd **";
 
     /// A line in one of etcd's formats, unless etcdctl has logged it.
-    private static final Pattern LINE_OF_ETCD =
-            Pattern.compile("(?:\\{\"level\":|\\S+\\t[a-z]+\\t|\\S+ \\S+ [A-Z] \\| )(?!.*(?:retry_interceptor|ETCDCTL_))");
+    private static final Pattern LINE_OF_ETCD = Pattern.compile(
+            "(?:\\{\"level\":|\\S+\\t[a-z]+\\t|\\S+ \\S+ [A-Z] \\| )(?!.*(?:retry_interceptor|ETCDCTL_))");
 
     /// The script's own calls to the other members end sooner.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(40);
