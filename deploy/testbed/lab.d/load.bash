@@ -66,7 +66,8 @@ keep_writing() { # HOST
   # An older curl cannot pace requests, and sends each batch at once.
   ! curl --rate 6/s --version >/dev/null 2>&1 || pace=(--rate 6/s)
   for ((batch = 0; batch < load_batches && SECONDS < load_seconds; )); do
-    [[ $wants_login == no ]] || settings=$(client_settings 3 "$(token_from "$1")")
+    # A restored etcd does not refuse a token of the old cluster, but waits for the Raft index that it names.
+    [[ $wants_login == no && -n $newest ]] || settings=$(client_settings 3 "$(token_from "$1")")
     began=$SECONDS
     log_answers "$1" < <({
       [[ -z $newest ]] || (((batch + $1) % 3)) || request - kv/compaction "{\"revision\":$newest}"

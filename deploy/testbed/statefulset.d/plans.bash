@@ -192,10 +192,14 @@ run_on_one_pod() { # WORDS
 # Follows the run, and runs COMMAND when the step with these words in its title begins.
 approve_until() { # WORDS TITLE COMMAND
   request_plan "$1"
-  due_step=$(jq -r --arg title "$2" 'first(.steps[] | select(.title | contains($title))).number' "$work/card.json")
+  due_step=$(find_step "$2")
   due_command=$3
   on_line=run_if_due approve_plan
   [[ -z $due_command ]] || wrong "the run never came to step $due_step: $answer"
+}
+
+find_step() { # TITLE: prints the number of the first such step on the last card
+  jq -er --arg title "$1" 'first(.steps[] | select(.title | contains($title))).number' "$work/card.json" || wrong "no step has \`$1\` in its title: $card"
 }
 
 run_if_due() { # LINE
@@ -205,10 +209,9 @@ run_if_due() { # LINE
   fi
 }
 
-# A client that is already open is quick enough to stop the run after that step.
+# The asker's client is already open, so it is quick enough to stop the run after that step.
 stop_at() { # WORDS TITLE
-  say_as carol health
-  approve_until "$1" "$2" 'say "stop $plan" >&"${typing[carol]}"'
+  approve_until "$1" "$2" 'say "stop $plan" >&"${typing[alice]}"'
   [[ $ended == stopped ]] || wrong "the run is $ended, and not stopped: $answer"
   close_chats
 }

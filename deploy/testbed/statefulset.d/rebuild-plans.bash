@@ -1,0 +1,215 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
+# The stories in which the bot recovers or restores the cluster itself. `install_for` chooses the shape for each.
+
+rebuild_stories=(rebuild-survivor rebuild-latest rebuild-abort rebuild-moment rebuild-large rebuild-lone
+  rebuild-etcd-io rebuild-milvus rebuild-apisix rebuild-groundhog2k)
+
+# When the step with these words in its title begins, all pods are held, and none has the new data yet.
+all_held='Move the data'
+
+# Two empty pods found a new cluster if they start while the survivor is down. A probe that kills it leaves that to chance,
+# so the story keeps it away. The new leader overwrites the survivor once its own log is longer, hence the many writes.
+story_rebuild_survivor() {
+  local term
+  allow_repairs
+  save_snapshot
+  write_keys 2000
+  term=$(read_header raft_term)
+  wipe etcd-0 etcd-2
+  lab break etcd-1 missing-volume >/dev/null
+  kubectl delete pod etcd-0 etcd-2 >/dev/null
+  await has_new_writes
+  await has_reached_term "$term"
+  mv "$(volume_on 2).away" "$(volume_on 2)"
+  kubectl delete pod etcd-1 >/dev/null
+  await has_found_leader etcd-1
+  await advises 'recover cluster from etcd-1'
+  expect "$codes" revision-went-back
+  rebuild_with_crash "$advice" 'as a one-member cluster'
+  expect_old_data_on 1 2 3
+}
+
+has_new_writes() { (($(count_writes) > owed + 10)); }
+
+# Otherwise it forces an election. A survivor with a higher term would take the lead, which is another fault.
+has_reached_term() { # TERM
+  (($(read_header raft_term) >= $1)) || ! kubectl delete pod etcd-0 etcd-2 >/dev/null
+}
+
+has_found_leader() { [[ $(kubectl logs "$1" 2>&1) == *'elected leader'* ]]; } # POD
+
+story_rebuild_latest() {
+  start_change_log
+  write_keys 20
+  local logged
+  logged=$(count_writes)
+  await has_logged_changes_to "$(read_header revision)"
+  wipe etcd-0 etcd-1 etcd-2
+  await has_new_writes
+  owed=$logged
+  await advises 'restore cluster from'
+  rebuild 'restore cluster from latest'
+}
+
+# The restore of a serving cluster is aborted just before its point of no return, and must lose nothing.
+story_rebuild_abort() {
+  allow_repairs
+  save_snapshot
+  stop_at 'restore cluster from latest' "$all_held"
+  follow_run bob "abort $plan"
+  expect "$answer" '^aborted: All changes were undone'
+  expect_rebuilt
+  ! compgen -G "$(volume_on 1)/data/snapshot.*" || wrong 'the snapshot was left on the volume.'
+}
+
+story_rebuild_moment() {
+  local moment
+  start_change_log
+  lab etcdctl etcd-0 put setting right >/dev/null
+  owed=$(count_writes) moment=$(read_header revision)
+  lab etcdctl etcd-0 put setting wrong >/dev/null
+  await has_logged_changes_to "$(read_header revision)"
+  rebuild "restore cluster from revision $moment"
+  expect "$(lab etcdctl etcd-2 get setting --print-value-only)" '^right$'
+  expect_old_data_on 1 2 3
+}
+
+rebuild_with_crash() { # WORDS TITLE
+  approve_until "$1" "$2" 'stop_bot KILL; give_up_later_writes'
+  start_bot_and_listen
+  await_at_most "$run_seconds" has_run_ended || true
+  expect "$answer" '  done  '
+  expect_rebuilt
+}
+
+# The bot's heap is smaller than the snapshot.
+story_rebuild_large() {
+  local key peak
+  allow_repairs
+  sed 's/quota-backend-bytes=.*/quota-backend-bytes=2147483648/' "$state/etcd.yaml" \
+    | kubectl apply --server-side --field-manager=helm -f - >/dev/null
+  kubectl rollout status statefulset etcd --timeout="${run_seconds}s" >/dev/null
+  for key in {1..500}; do await put_megabyte "large/$key"; done
+  save_snapshot
+  tell "before the restore, the bot's peak memory was $(read_peak_memory) MiB"
+  rebuild 'restore cluster from latest'
+  peak=$(read_peak_memory)
+  tell "the upload took $(step_milliseconds 'the snapshot to') ms, and the bot's peak memory was $peak MiB"
+  ((peak < 400)) || wrong "the bot's memory has grown with the snapshot."
+  expect "$(lab etcdctl etcd-2 get large/ --prefix --count-only --consistency=s --write-out=fields)" '"Count" : 500$'
+}
+
+# `lab etcdctl` takes longer to start than the write.
+put_megabyte() { # KEY
+  head -c 1000000 /dev/urandom | env -i "$state/etcd/usr/bin/etcdctl" --endpoints=https://etcd-0.etcd.store.svc.cluster.local:2379 \
+    --cacert="$state/ca.pem" --cert="$state/bot.pem" --key="$state/bot.key" put "$1" >/dev/null
+}
+
+read_peak_memory() { awk '$1 == "VmHWM:" { print int($2 / 1024) }' "/proc/$bot/status"; }
+
+step_milliseconds() { # TITLE: of a step of the last rebuild
+  jq -rs --argjson step "$(find_step "$1")" '[.[] | select(.kind == "step" and .step == $step) | .at] | .[0], .[-1]' "$work/rebuild.json" \
+    | date -f - +%s%3N | paste -sd' ' | awk '{ print $2 - $1 }'
+}
+
+story_rebuild_lone() {
+  allow_repairs
+  save_snapshot
+  lab break etcd-0 damage-database >/dev/null
+  await advises 'restore cluster from'
+  rebuild_with_crash "$advice" 'Restore the snapshot'
+  expect_old_data_on 1
+}
+
+story_rebuild_etcd_io() { recovers_and_restores; }
+
+story_rebuild_milvus() { recovers_and_restores; }
+
+story_rebuild_apisix() { recovers_and_restores; }
+
+story_rebuild_groundhog2k() { recovers_and_restores; }
+
+recovers_and_restores() {
+  allow_repairs
+  lose_majority
+  rebuild_as_advised 'recover cluster from etcd-1'
+  members_have_writes >>"$work/said" || wrong 'the recovery has lost writes.'
+  save_snapshot
+  rebuild 'restore cluster from latest'
+}
+
+# `owed` counts the acknowledged writes that the next rebuild must keep.
+wipe() { # POD...
+  local pod
+  for pod in "$@"; do lab break "$pod" wipe >/dev/null; done
+  owed=$(count_writes)
+}
+
+# Of two empty pods, one could be refilled by the survivor, or both could found a cluster. A damaged one stays down.
+lose_majority() {
+  lab break etcd-2 damage-database >/dev/null
+  wipe etcd-0
+}
+
+save_snapshot() {
+  owed=$(count_writes)
+  run_plan 'save snapshot'
+}
+
+give_up_later_writes() { expect_loss_after "$owed" 'the source of the rebuild is older'; }
+
+# Sets `advice` to the first command of the diagnosis that rebuilds the cluster.
+advises() { # BEGINNING
+  diagnose
+  advice=$(grep -oE '(recover|restore) cluster from [^`]*' <<<"$answer" | sed -n '1{s/ because .*//; p}')
+  [[ $advice == "$1"* ]]
+}
+
+rebuild_as_advised() { # BEGINNING
+  await advises "$1"
+  rebuild "$advice"
+}
+
+# What the clients write while the other pods join must be kept too.
+rebuild() { # WORDS
+  local set
+  set=$(kubectl get statefulset etcd -o 'jsonpath={.metadata.generation}')
+  approve_until "$1" "$all_held" give_up_later_writes
+  expect_done
+  cp "$work/answer.json" "$work/rebuild.json"
+  tell "$1 took $(run_milliseconds) ms"
+  ! grep -E 'SSH|systemctl|journalctl|mask' <<<"$card$answer" || wrong 'the plan takes a pod for a machine.'
+  [[ $(kubectl get statefulset etcd -o 'jsonpath={.metadata.generation}') == "$set" ]] || wrong 'the StatefulSet was changed.'
+  expect_rebuilt
+}
+
+expect_rebuilt() {
+  await is_healthy
+  [[ -z $(kubectl get pods -o 'jsonpath={.items[*].spec.ephemeralContainers}') ]] || wrong 'a pod still has a container of the bot.'
+  write_keys 5
+}
+
+expect_old_data_on() { # HOST...
+  local host
+  for host in "$@"; do
+    compgen -G "$(volume_on "$host")/data/member.quorate-*/snap/db" >/dev/null || wrong "the old data on node$host was not kept."
+  done
+}
+
+volume_on() { echo "$state/node$1/disk/engine/disks/etcd"; } # HOST
+
+read_header() { await lab etcdctl etcd-0 get setting --write-out=json 2>>"$work/said" | jq ".header.$1"; } # FIELD
+
+start_change_log() {
+  local etcd
+  etcd=$("$root/deploy/tools/etcd-binary" etcd "$(sed -n 's/^etcd //p' "$state/up")")
+  allow_repairs
+  sed -i "/^    snapshots:/d; /^    rooms:/a\\    snapshots: {every: 6h, change-log: true, drill-with: [${etcd%/*}]}" "$state/quorate.yaml"
+  start_bot_and_listen
+  await has_logged_changes_to 1
+}
+
+has_logged_changes_to() { # REVISION
+  say_as bob snapshots
+  [[ $answer =~ to\ now\ \(revisions\ [0-9]+\ to\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= $1))
+}
