@@ -13,7 +13,6 @@ public record KeptCopies(ClusterState seen) {
     private static final String PLAN_MARKER = "quorate-";
     private static final String COPY_SUFFIX = "-copy";
 
-
     /// Ends the name under which the data of a lone start is set aside when that start is undone.
     public static final String LONE = "-forced";
 

@@ -231,7 +231,9 @@ class UnreadVolumeAdviceTest {
         run(RECOVER);
         abort();
 
-        assertThat(nextStep()).contains("I can restore newer data than etcd-0 has").doesNotContain(RECOVER);
+        assertThat(nextStep())
+                .contains("I can restore newer data than etcd-0 has")
+                .doesNotContain(RECOVER);
     }
 
     private void abort() throws InterruptedException {

@@ -118,9 +118,14 @@ public final class DataLossDetector implements Detector {
     }
 
     private static List<Cure> adviseRecovery(Address host, ClusterState seen) {
-        var move = ObservedPod.at(host, seen).map(pod -> adviseMoveIfUnfit(pod.host())).orElse(List.of());
+        var move = ObservedPod.at(host, seen)
+                .map(pod -> adviseMoveIfUnfit(pod.host()))
+                .orElse(List.of());
         if (!move.isEmpty()) {
-            return Stream.concat(move.stream(), Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE))).toList();
+            return Stream.concat(
+                            move.stream(),
+                            Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)))
+                    .toList();
         }
         var absent = new AbsentPodCures(seen);
         return absent.pods().isEmpty()
@@ -132,10 +137,15 @@ public final class DataLossDetector implements Detector {
     /// No plan takes another source while this data is in place.
     private static List<Cure> adviseMoveIfUnfit(ObservedHost host) {
         var at = host.address();
-        if (new DamagedDataCause().detect(host).filter(DamagedDataCause::barsRecovery).isPresent()) {
-            return DataMove.advise("etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
+        if (new DamagedDataCause()
+                .detect(host)
+                .filter(DamagedDataCause::barsRecovery)
+                .isPresent()) {
+            return DataMove.advise(
+                    "etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
         }
-        return new RebuildSource(host.seen()).findBetterRestore(Optional.of(at))
+        return new RebuildSource(host.seen())
+                .findBetterRestore(Optional.of(at))
                 .map(_ -> DataMove.advise("I can restore newer data than " + at + " has.", at, host.seen(), "older"))
                 .orElse(List.of());
     }
