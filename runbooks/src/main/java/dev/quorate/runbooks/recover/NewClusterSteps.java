@@ -32,6 +32,7 @@ import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
+import dev.quorate.runbooks.steps.PodRestoreSteps;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.SystemdLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;
@@ -131,7 +132,7 @@ record NewClusterSteps(
     /// In a pod, runs the tool beside the present data. On a host that is part of the restore itself.
     List<Step> runToolSteps() {
         return places.getFirst() instanceof PodLauncher pod
-                ? List.of(pod.runRestoreTool(restoreAction(pod), hasSourceCheck(pod)))
+                ? List.of(stepsIn(pod).runTool(hasSourceCheck(pod)))
                 : List.of();
     }
 
@@ -231,8 +232,12 @@ record NewClusterSteps(
         return new HostCheck.DataEntry(place.address(), place.dataDirectory(), source.topLevelEntry());
     }
 
+    PodRestoreSteps stepsIn(PodLauncher pod) {
+        return new PodRestoreSteps(pod, restoreAction(pod));
+    }
+
     /// In a pod the tool runs as etcd's user, and `root` leaves the owner as it is.
-    Action.RestoreData restoreAction(Launcher place) {
+    private Action.RestoreData restoreAction(Launcher place) {
         return new Action.RestoreData(
                 place.address(),
                 place.dataDirectory(),
@@ -286,8 +291,7 @@ record NewClusterSteps(
     /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.
     private List<Step> enableAndStart(Launcher place, Genesis genesis) {
         return switch (place) {
-            case PodLauncher pod ->
-                List.of(pod.startRestored(cluster.peerUrl(pod), walIdentity(pod, genesis), answersCheck(1)));
+            case PodLauncher pod -> List.of(stepsIn(pod).start(walIdentity(pod, genesis), answersCheck(1)));
             case SystemdLauncher host ->
                 canBeEnabled(host.place())
                         ? List.of(enableStep(host.place(), genesis), startStep(host.place(), genesis))

@@ -123,7 +123,7 @@ record SnapshotRestorePlanner(
                     servingCluster().isPresent() && newCluster.places().contains(place);
             steps.add(
                     hasSnapshot && place instanceof PodLauncher pod
-                            ? pod.stopWithSnapshot(newCluster.restoreAction(pod))
+                            ? newCluster.stepsIn(pod).stopWithSnapshot()
                             : place.stopForRebuild(new Check.Anything()));
         }
         if (servingCluster().isEmpty()) {
@@ -147,7 +147,7 @@ record SnapshotRestorePlanner(
             var send = sendSnapshotStep(place, before.apply(place));
             steps.add(
                     place instanceof PodLauncher pod
-                            ? send.withUndo(pod.discardSnapshot(newCluster.restoreAction(pod)))
+                            ? send.withUndo(newCluster.stepsIn(pod).discardSnapshot())
                             : send);
         }
         steps.addAll(newCluster.runToolSteps());

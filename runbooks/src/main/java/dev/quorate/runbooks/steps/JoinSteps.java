@@ -77,6 +77,7 @@ public record JoinSteps(
     public static List<String> remarks(List<JoinSteps> joinings) {
         return joinings.stream()
                 .flatMap(joining -> joining.start.remarks().stream())
+                .distinct()
                 .toList();
     }
 

@@ -75,8 +75,8 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long re
     public List<String> remarks() {
         var remarks = new ArrayList<String>();
         if (settings.replacesScripts()) {
-            remarks.add("The new member joins without Bitnami's scripts, which get its volume only afterwards. If they"
-                    + " ever delete the data directory of " + name() + ", the old data in it goes too.");
+            remarks.add("A new member joins without Bitnami's scripts, which get its volume only afterwards. If they"
+                    + " ever delete its data directory, the old data in it goes too.");
         }
         quota.ifPresent(
                 bytes -> remarks.add("While " + name() + " catches up, its database could grow past the quota of "

@@ -49,8 +49,6 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     /// Enough to schedule a pod, and to provide and attach its volume.
     private static final int POD_SECONDS = 300;
 
-    private static final int RESTORE_SECONDS = 1800;
-
     /// For an image with a tag such as `latest`, while no member answers. If its tool is older, a restore halts while
     /// it can still be undone.
     private static final Version RECENT_VERSION = new Version(3, 6, 0);
@@ -169,37 +167,6 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         var title = "Hold the lost pod " + pod.name();
         var hold = new PodAction.HoldLostPod(target(), uid());
         return forRebuild(newStep(title, new Check.Anything(), hold, new PodCheck.HoldSet(target()), 30));
-    }
-
-    public Step runRestoreTool(Action.RestoreData restore, Check before) {
-        var run = new PodAction.RunRestoreTool(target(), "restore-" + stamp(), usualImage(), restore);
-        var title = "Run " + restore.program() + " in a temporary container of " + pod.name();
-        return forRebuild(
-                newStep(title, before, run, new PodCheck.Completed(target(), run.container()), RESTORE_SECONDS));
-    }
-
-    public Undo discardSnapshot(Action.RestoreData restore) {
-        return new Undo.By(
-                "delete the snapshot that was sent to " + pod.name(),
-                List.of(new PodAction.DiscardSnapshot(target(), restore)),
-                new PodCheck.Discarded(target(), restore.snapshotName()));
-    }
-
-    /// Like `stopForRebuild`, for a pod that has the snapshot already. Its next pod could not delete that.
-    public Step stopWithSnapshot(Action.RestoreData restore) {
-        return stopForRebuild(new Check.Anything())
-                .withUndo(new Undo.By(
-                        "delete the snapshot and the held pod " + pod.name()
-                                + ", so that etcd starts again, if that is safe",
-                        List.of(new PodAction.DiscardSnapshot(target(), restore), new PodAction.ReleasePod(target())),
-                        new PodCheck.Released(target())));
-    }
-
-    /// The new pod has no helper, so nothing could take this start back.
-    public Step startRestored(Url peerUrl, HostView.WalIdentity log, Check serves) {
-        var usual = recreate(peerUrl, holdsLog(log));
-        return forRebuild(newStep(usual.title(), usual.before(), usual.action(), serves, POD_SECONDS))
-                .sealing("clients may write to the restored cluster at once");
     }
 
     /// The guards allow work on a cluster without quorum only under the risk DISASTER.
@@ -327,7 +294,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
                 changes.command());
     }
 
-    private String usualImage() {
+    String usualImage() {
         return pod.facts().repair().usualImage().orElseThrow();
     }
 
