@@ -127,7 +127,11 @@ class PodStepsTest {
         "50434, a pod with a damaged database is held beside one that a plan has left held",
         "60556, a bad template stops two pods, and the third starts with an empty volume",
         "80028, the same while the run is stopped",
-        "100150, a node stays away while the pod of an aborted repair starts"
+        "100150, a node stays away while the pod of an aborted repair starts",
+        "50000036, the only volume with the lost writes is damaged",
+        "50000343, a probe kills the survivor, and two empty pods found a cluster",
+        "51000019, a second survivor follows the empty cluster",
+        "51000026, the survivor has a template that etcd refuses"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

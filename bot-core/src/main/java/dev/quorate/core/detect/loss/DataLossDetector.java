@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -118,6 +119,10 @@ public final class DataLossDetector implements Detector {
     }
 
     private static List<Cure> adviseRecovery(Address host, ClusterState seen) {
+        if (seen.pod(host).isPresent() && SplitBrain.detect(seen).isPresent()) {
+            // A second survivor may serve, and have more. The finding on the sides asks which one to keep.
+            return List.of();
+        }
         var move = ObservedPod.at(host, seen)
                 .map(pod -> adviseMoveIfUnfit(pod.host()))
                 .orElse(List.of());

@@ -57,13 +57,14 @@ public record AbsentPodCures(ClusterState seen) {
 
     /// etcd starts by itself in a pod that is back, so the pods that could outvote or overwrite its data are held
     /// first.
-    private List<Cure> afterHolds(List<Cure> cures) {
+    List<Cure> afterHolds(List<Cure> cures) {
         var holds = ObservedPod.all(seen)
                 .filter(pod ->
                         pod.canRunHelper() && !pod.isHeld() && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
                 .map(pod -> new PodRepairs(pod)
-                        .hold("Hold " + pod.name()
-                                + " down first. It lacks writes, and could overrule a pod that has them:"));
+                        .hold("Hold " + pod.name() + " down first"
+                                + (pod.host().isUp() ? ", though clients use it" : "")
+                                + ". It lacks writes, and could overrule a pod that has them:"));
         return Stream.concat(holds, cures.stream()).toList();
     }
 

@@ -253,7 +253,7 @@ public record PodObstacles(ObservedPod pod) {
     }
 
     /// A pause leaves the old template to the first `keep` pods.
-    private Cure adviseOnRollout(int keep) {
+    Cure adviseOnRollout(int keep) {
         var set = pod.set();
         var name = set.name().name();
         return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp())

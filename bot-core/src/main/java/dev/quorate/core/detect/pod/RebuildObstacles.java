@@ -1,8 +1,10 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.RefusalCode;
@@ -19,7 +21,8 @@ public record RebuildObstacles(ClusterState seen) {
     public Optional<PodObstacles.Obstacle> find() {
         var pods = ObservedPod.all(seen).filter(ObservedPod::canRunHelper).toList();
         return pods.stream()
-                .flatMap(pod -> findInState(pod).or(() -> findInInstallation(pod)).stream())
+                .flatMap(pod ->
+                        findInState(pod).or(() -> findRefusedTemplate(pod)).or(() -> findInInstallation(pod)).stream())
                 .findFirst();
     }
 
@@ -46,6 +49,24 @@ public record RebuildObstacles(ClusterState seen) {
             return new PodObstacles.Obstacle(
                     RefusalCode.DATA_AT_RISK, loss.summary(), afterHolds(cures).thenAskAgain());
         });
+    }
+
+    /// A hold hides a stuck rollout, and a temporary container would have the settings that etcd refuses.
+    private Optional<PodObstacles.Obstacle> findRefusedTemplate(ObservedPod pod) {
+        var set = pod.set();
+        if (!pod.isHeld()
+                || set.partition().isEmpty()
+                || pod.hasStatus(status -> status.revision().equals(set.currentRevision()))
+                || FatalLine.in(pod.host().logLines())
+                        .filter(StartFailures::isRefusalOfSettings)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        var cures = List.of(new PodObstacles(pod).adviseOnRollout(set.replicas()), pod.release());
+        return Optional.of(new PodObstacles.Obstacle(
+                RefusalCode.HOST_NOT_READY,
+                "etcd refuses the settings that a rollout has given to " + pod.name() + ".",
+                Remedy.of(new AbsentPodCures(seen).afterHolds(cures)).thenAskAgain()));
     }
 
     private Optional<PodObstacles.Obstacle> findInInstallation(ObservedPod pod) {
