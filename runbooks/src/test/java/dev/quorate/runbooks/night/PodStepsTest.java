@@ -129,6 +129,7 @@ class PodStepsTest {
         "80028, the same while the run is stopped",
         "100150, a node stays away while the pod of an aborted repair starts",
         "50000036, the only volume with the lost writes is damaged",
+        "50000100, the backup of a recovery takes the place of a damaged database",
         "50000343, a probe kills the survivor, and two empty pods found a cluster",
         "51000019, a second survivor follows the empty cluster",
         "51000026, the survivor has a template that etcd refuses"

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /// etcd cannot read its database or its write-ahead log, usually after a power failure or a full disk.
 
 public final class DamagedDataCause implements HostCause {
@@ -127,11 +128,12 @@ public final class DamagedDataCause implements HostCause {
 
     /// A line says nothing about files that were written after it, as by a restore.
     static boolean isAboutPresentFiles(StartLog.Match line, ObservedHost host) {
-        return host.data()
-                .flatMap(DataDirectory::times)
-                .filter(times -> Stream.concat(Stream.of(times.written()), times.born().stream())
-                        .anyMatch(line.line().at().plus(SAME_START_MARGIN)::isBefore))
-                .isEmpty();
+        return !DataMove.isReplacedDuringHold(host)
+                && host.data()
+                        .flatMap(DataDirectory::times)
+                        .filter(times -> Stream.concat(Stream.of(times.written()), times.born().stream())
+                                .anyMatch(line.line().at().plus(SAME_START_MARGIN)::isBefore))
+                        .isEmpty();
     }
 
     private static Optional<Finding> detectDamage(ObservedHost host) {

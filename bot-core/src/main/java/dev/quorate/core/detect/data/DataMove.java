@@ -3,7 +3,9 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
@@ -35,5 +37,17 @@ public final class DataMove {
                                         pod.name(),
                                         data.path(),
                                         pod.template().walDirectory()))));
+    }
+
+    /// The label of data that gives way to a backup. A volume tells no birth times, so in a pod the label has the pod's
+    /// UID. That shows that the log of this held pod is about other files.
+    public static String labelOfReplaced(Address host, ClusterState seen) {
+        return seen.pod(host).flatMap(PodFacts::liveUid).map("older-"::concat).orElse("older");
+    }
+
+    static boolean isReplacedDuringHold(ObservedHost host) {
+        var name = "member." + labelOfReplaced(host.address(), host.seen());
+        return host.view().pod().filter(pod -> pod.template().isHeld()).isPresent()
+                && host.data().filter(data -> data.entries().contains(name)).isPresent();
     }
 }

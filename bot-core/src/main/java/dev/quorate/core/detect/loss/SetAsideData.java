@@ -40,7 +40,7 @@ public record SetAsideData(ClusterState seen) {
 
         var lines = new ArrayList<String>();
         if (data.hasMember()) {
-            lines.add(focus.moveAside("older"));
+            lines.add(focus.moveAside(DataMove.labelOfReplaced(host, seen)));
         }
         lines.add(focus.moveBackCommand(aside.suffix()));
         var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
