@@ -72,7 +72,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
             case Action.SendSnapshot sent -> {
                 host.dataDirEntries.add(sent.name());
-                host.snapshots.put(sent.name(), sent.sha256());
+                host.snapshots.put(sent.name(), sent.fileName());
                 yield success();
             }
             case Action.RestoreData made -> restore(host, made);
@@ -190,7 +190,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
                         + made.fromAside().get())
                 : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
                         .filter(_ -> host.dataDirEntries.contains(made.snapshotName()))
-                        .map(sha256 -> world.snapshotContents.getOrDefault(sha256, world.lastLeaderData));
+                        .map(file -> world.snapshotContents.getOrDefault(file, world.lastLeaderData));
         if (source.isEmpty()) {
             return Optional.empty();
         }
