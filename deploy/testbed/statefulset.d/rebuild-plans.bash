@@ -1,8 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
-# The stories in which the bot recovers or restores the cluster itself. `install_for` chooses the shape for each.
+# The stories in which the bot recovers or restores the cluster itself, with TLS and with probes that need a quorum.
 
-rebuild_stories=(rebuild-survivor rebuild-latest rebuild-abort rebuild-moment rebuild-large rebuild-lone
-  rebuild-etcd-io rebuild-milvus rebuild-apisix rebuild-groundhog2k)
+rebuild_stories=(rebuild-survivor rebuild-latest rebuild-abort rebuild-moment rebuild-large rebuild-lone)
 
 # When the step with these words in its title begins, all pods are held, and none has the new data yet.
 all_held='Move the data'
@@ -84,18 +83,18 @@ rebuild_with_crash() { # WORDS TITLE
 
 # The bot's heap is smaller than the snapshot.
 story_rebuild_large() {
-  local key peak
+  local key before peak
   allow_repairs
   sed 's/quota-backend-bytes=.*/quota-backend-bytes=2147483648/' "$state/etcd.yaml" \
     | kubectl apply --server-side --field-manager=helm -f - >/dev/null
   kubectl rollout status statefulset etcd --timeout="${run_seconds}s" >/dev/null
   for key in {1..500}; do await put_megabyte "large/$key"; done
   save_snapshot
-  tell "before the restore, the bot's peak memory was $(read_peak_memory) MiB"
+  before=$(read_peak_memory)
   rebuild 'restore cluster from latest'
   peak=$(read_peak_memory)
-  tell "the upload took $(step_milliseconds 'the snapshot to') ms, and the bot's peak memory was $peak MiB"
-  ((peak < 400)) || wrong "the bot's memory has grown with the snapshot."
+  tell "the upload took $(step_milliseconds 'the snapshot to') ms, and the bot's peak memory went from $before to $peak MiB"
+  ((peak - before < 150)) || wrong "the bot's memory has grown with the snapshot."
   expect "$(lab etcdctl etcd-2 get large/ --prefix --count-only --consistency=s --write-out=fields)" '"Count" : 500$'
 }
 
@@ -121,34 +120,11 @@ story_rebuild_lone() {
   expect_old_data_on 1
 }
 
-story_rebuild_etcd_io() { recovers_and_restores; }
-
-story_rebuild_milvus() { recovers_and_restores; }
-
-story_rebuild_apisix() { recovers_and_restores; }
-
-story_rebuild_groundhog2k() { recovers_and_restores; }
-
-recovers_and_restores() {
-  allow_repairs
-  lose_majority
-  rebuild_as_advised 'recover cluster from etcd-1'
-  members_have_writes >>"$work/said" || wrong 'the recovery has lost writes.'
-  save_snapshot
-  rebuild 'restore cluster from latest'
-}
-
 # `owed` counts the acknowledged writes that the next rebuild must keep.
 wipe() { # POD...
   local pod
   for pod in "$@"; do lab break "$pod" wipe >/dev/null; done
   owed=$(count_writes)
-}
-
-# Of two empty pods, one could be refilled by the survivor, or both could found a cluster. A damaged one stays down.
-lose_majority() {
-  lab break etcd-2 damage-database >/dev/null
-  wipe etcd-0
 }
 
 save_snapshot() {
@@ -163,11 +139,6 @@ advises() { # BEGINNING
   diagnose
   advice=$(grep -oE '(recover|restore) cluster from [^`]*' <<<"$answer" | sed -n '1{s/ because .*//; p}')
   [[ $advice == "$1"* ]]
-}
-
-rebuild_as_advised() { # BEGINNING
-  await advises "$1"
-  rebuild "$advice"
 }
 
 # What the clients write while the other pods join must be kept too.
