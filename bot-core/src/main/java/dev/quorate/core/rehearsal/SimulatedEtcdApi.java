@@ -87,7 +87,7 @@ final class SimulatedEtcdApi {
     }
 
     Optional<StoredChange> readLastChange(Snapshot snapshot) {
-        return Optional.ofNullable(world.snapshotContents.get(snapshot.fileName()))
+        return Optional.ofNullable(world.snapshotContents.get(snapshot.path()))
                 .flatMap(data -> data.readDatabase().newest());
     }
 
@@ -135,7 +135,7 @@ final class SimulatedEtcdApi {
                 var bytes = databases.fileBytes(via.host.address) + CHECKSUM_BYTES;
                 var outcome = snapshots.save(file, via.data.revision, bytes, via.data.alarms);
                 if (outcome instanceof CallOutcome.Done) {
-                    world.snapshotContents.put(file, via.data.copy(clock.now()));
+                    world.snapshotContents.put(snapshots().getFirst().path(), via.data.copy(clock.now()));
                 }
                 yield outcome;
             }

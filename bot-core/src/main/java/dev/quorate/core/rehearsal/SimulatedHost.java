@@ -86,7 +86,7 @@ final class SimulatedHost {
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
     /// The other entries in the data directory.
     final TreeSet<String> dataDirEntries = new TreeSet<>();
-    /// The bot's file names of the snapshots that were sent here, by their names on this host.
+    /// The bot's paths of the snapshots that were sent here, by their names on this host.
     final TreeMap<String, String> snapshots = new TreeMap<>();
     /// The data that was set aside, by suffix.
     final TreeMap<String, SimulatedMemberData> dataSetAside = new TreeMap<>();

@@ -29,7 +29,7 @@ final class SimulationState {
     final Version version;
     /// Every changing action that took effect, in order.
     final List<String> appliedActions = new ArrayList<>();
-    /// The content of the saved snapshots, by file name. A simulated checksum does not tell two histories apart.
+    /// The content of the saved snapshots, by path. A simulated checksum does not tell two histories apart.
     final Map<String, SimulatedMemberData> snapshotContents = new HashMap<>();
     /// The data of the last member that led. Whoever asks about "the cluster" means this one.
     SimulatedMemberData lastLeaderData;
