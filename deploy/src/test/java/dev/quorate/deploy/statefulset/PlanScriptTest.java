@@ -52,7 +52,7 @@ final class PlanScriptTest {
           shift 2
           case "$*" in
             *jsonpath*) jq -j .metadata.uid $3.json ;;
-            'get pod'*) jq '.status.containerStatuses[].state = {}' $3.json ;;
+            'get pod'*) jq '.status.containerStatuses[].state = {} | .metadata.resourceVersion = "7"' $3.json ;;
             replace*) run_container ;;
             logs*) sed -n 's/^[0-9]/"Revision" : &/p' $2/data/member/snap/db ;;
             *'sh -ec'*) sh -ec "$(on_volume $2 "${@: -1}")" ;;
@@ -99,6 +99,13 @@ final class PlanScriptTest {
 
         assertThat(join.path("command")).extracting(JsonNode::asText).containsExactly("etcd");
         assertThat(findLastValue(join, STATE)).isEqualTo("existing");
+    }
+
+    @Test
+    void doesNotConflictWithKubeletsUpdatesOfACrashingPod() throws IOException {
+        runRepair(new RecordedCluster("damaged"));
+
+        assertThat(folder.resolve("etcd-1.json")).content().contains("join-").doesNotContain("resourceVersion");
     }
 
     @Test

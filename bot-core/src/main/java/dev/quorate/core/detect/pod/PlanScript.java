@@ -56,13 +56,15 @@ final class PlanScript {
     }
 
     /// The first argument of each function is a pod. A new container gets the user that etcd has.
+    /// The pod's version is dropped, because kubelet changes the status of a crashing pod at any moment.
     private void defineFunctions() {
         var target = firstTarget();
         var isEtcd = "select(.name == \"" + target.container() + "\")";
         script.add(
                 "q_pod() { q_kubectl get pod \"$1\" -o json | jq -e --arg name \"${3-}\" \"$2\"; }",
                 "q_beside() { echo \"Starting the container $2 in $1\"; q_pod \"$1\" '(.status.containerStatuses[] | "
-                        + isEtcd + ".user.linux.uid) as $user | .spec.ephemeralContainers += [.spec.containers[] | "
+                        + isEtcd + ".user.linux.uid) as $user | del(.metadata.resourceVersion)"
+                        + " | .spec.ephemeralContainers += [.spec.containers[] | "
                         + isEtcd + " | {$name, command, args, env, envFrom, workingDir, securityContext,"
                         + " imagePullPolicy, volumeMounts: .volumeMounts | map(select(.subPath // .subPathExpr | not))}"
                         + " | .securityContext.runAsUser //= $user | '\"$3]\" \"$2\" | q_kubectl replace --raw"
