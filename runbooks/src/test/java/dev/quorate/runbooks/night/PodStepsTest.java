@@ -77,9 +77,10 @@ class PodStepsTest {
                     .as(verdict::toString)
                     .containsAnyElementsOf(mishap == Mishap.BOT_IS_KILLED ? List.of("outcome: done") : ENDS);
         }
-        // No order reaches a run during the two checks at its end.
+        // No order reaches a run during the checks at its end.
+        var lastChecks = isRebuild(task) ? 3 : 2;
         var isOrder = mishap == Mishap.RUN_IS_ABORTED;
-        assertThat(verdicts.subList(0, isOrder ? steps - 2 : steps))
+        assertThat(verdicts.subList(0, isOrder ? steps - lastChecks : steps))
                 .allMatch(verdict -> verdict.events().contains(isOrder ? "order: stop" : "fault at: DURING"));
     }
 
@@ -202,10 +203,13 @@ class PodStepsTest {
         }
     }
 
+    private static boolean isRebuild(Task task) {
+        return List.of(Operation.RECOVER, Operation.RESTORE).contains(task.operation());
+    }
+
     private static Night toNight(Task task, List<TimedFault> faults, Optional<Night.Stop> stop, String afterHalt) {
-        var isRebuild = List.of(Operation.RECOVER, Operation.RESTORE).contains(task.operation());
         return new Night(
-                isRebuild ? SEED_WITH_KILLING_PROBES : PodNights.FIRST_SEED,
+                isRebuild(task) ? SEED_WITH_KILLING_PROBES : PodNights.FIRST_SEED,
                 Cluster.ofPods(3, "3.6.17"),
                 Optional.empty(),
                 task,
