@@ -38,12 +38,10 @@ final class PodRebuildTest {
                     .doesNotContain("are kept");
             assertThat(answer.script())
                     .containsSubsequence(
-                            "member/wal/*.wal",
                             "q_stopped etcd-1",
                             "q_stopped etcd-2",
                             "q_stopped etcd-0",
-                            "q_compare etcd-1",
-                            "cp -a",
+                            "q_compare etcd-1", "has no data to recover from", "cp -a",
                             FORCE,
                             "ETCD_SNAPSHOT_COUNT",
                             "delete pod etcd-0",

@@ -25,9 +25,9 @@ final class PodInstructions {
     private PodInstructions() {}
 
     /// Returns the work by hand up to the first command, and that command. The operator waits
-    /// for an API server that is away.
+    /// for an API server that is away, and until Kubernetes has noticed a lost node.
     static List<Instruction> in(String answer, boolean areNodesComingBack) {
-        if (answer.contains("Check that kubectl shows the pod.")) {
+        if (answer.contains("Check that kubectl shows the pod.") || answer.contains("needs about a minute to notice")) {
             return List.of();
         }
         var choice = CHOICE.matcher(answer);
