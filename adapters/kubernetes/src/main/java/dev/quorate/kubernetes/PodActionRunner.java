@@ -71,7 +71,7 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         var helper = focus.get().unit();
         // A script cannot see the processes of another container, so only the pod's status shows that etcd is down.
         return requireHelper(helper)
-                .or(() -> action instanceof Action.SendSnapshot ? SEND : requireStopped())
+                .or(() -> action.as(Action.SendSnapshot.class).isPresent() ? SEND : requireStopped())
                 .or(() -> action.as(Action.RestoreData.class).flatMap(this::requireToolSucceeded))
                 .orElseGet(() -> runScript(action, helper));
     }

@@ -102,12 +102,13 @@ public record PodFacts(
     }
 
     /// Whether a rolling update has yet to replace this pod.
-public boolean awaitsRollout() {
-return set.partition().filter(lowest -> ordinal >= lowest).isPresent()
-&& status.filter(now -> !now.revision().equals(set.updateRevision())).isPresent();
-}
+    public boolean awaitsRollout() {
+        return set.partition().filter(lowest -> ordinal >= lowest).isPresent()
+                && status.filter(now -> !now.revision().equals(set.updateRevision()))
+                        .isPresent();
+    }
 
-/// Whether a Service sends clients to it.
+    /// Whether a Service sends clients to it.
     public boolean isReady() {
         return status.filter(now -> now.isReady() && now.deleted().isEmpty()).isPresent();
     }

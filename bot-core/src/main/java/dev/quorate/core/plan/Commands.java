@@ -29,9 +29,10 @@ public final class Commands {
     /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own.
     public static List<String> of(Plan plan, Step step, Url via) {
         var pod = step.effects().host().flatMap(plan::podOn);
-        if (pod.isPresent() && step.action() instanceof Action.OnHost action) {
+        var onHost = step.action().as(Action.OnHost.class);
+        if (pod.isPresent() && onHost.isPresent()) {
             var etcdctl = new EtcdctlCommands(via, plan.generation());
-            return commandsInPod(PodCommands.inPlan(plan, pod.get(), false), action, step.after(), etcdctl);
+            return commandsInPod(PodCommands.inPlan(plan, pod.get(), false), onHost.get(), step.after(), etcdctl);
         }
         var commands = new ArrayList<String>();
         step.action()

@@ -145,17 +145,42 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     private static HostView.Reached asStopped(HostView.Reached host, UnaryOperator<HostView.DataDirectory> data) {
         var owner = host.facts().owner();
         var stopped = switch (owner) {
-case HostView.Unit(var unit) -> new HostView.Unit(asStopped(unit));
-case HostView.Pod(var pod) -> new HostView.Pod(asUnready(pod));
-default -> owner;
-};
-return with(host, stopped, host.data().map(data));
-}
+            case HostView.Unit(var unit) -> new HostView.Unit(asStopped(unit));
+            case HostView.Pod(var pod) -> new HostView.Pod(asUnready(pod));
+            default -> owner;
+        };
+        return with(host, stopped, host.data().map(data));
+    }
 
-private static PodFacts asUnready(PodFacts pod) {
-var status = pod.status().map(real -> new PodFacts.Status(real.uid(), real.node(), real.revision(), real.created(), real.deleted(), real.unschedulable(), false, false, real.state(), real.lastExit(), real.restarts()));
-return !pod.isReady() ? pod : new PodFacts(pod.name(), pod.ordinal(), pod.set(), pod.template(), status, pod.claim(), pod.events(), pod.unread(), pod.repair(), pod.configMapDigest(), pod.unreadConfigMaps());
-}
+    private static PodFacts asUnready(PodFacts pod) {
+        var status = pod.status()
+                .map(real -> new PodFacts.Status(
+                        real.uid(),
+                        real.node(),
+                        real.revision(),
+                        real.created(),
+                        real.deleted(),
+                        real.unschedulable(),
+                        false,
+                        false,
+                        real.state(),
+                        real.lastExit(),
+                        real.restarts()));
+        return !pod.isReady()
+                ? pod
+                : new PodFacts(
+                        pod.name(),
+                        pod.ordinal(),
+                        pod.set(),
+                        pod.template(),
+                        status,
+                        pod.claim(),
+                        pod.events(),
+                        pod.unread(),
+                        pod.repair(),
+                        pod.configMapDigest(),
+                        pod.unreadConfigMaps());
+    }
 
     private static HostView.Reached with(
             HostView.Reached host, HostView.Owner owner, Optional<HostView.DataDirectory> data) {

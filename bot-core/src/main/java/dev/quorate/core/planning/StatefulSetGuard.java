@@ -65,7 +65,8 @@ final class StatefulSetGuard {
 
     /// Returns the warnings of the card, for a run that cannot commit the write-ahead log.
     private static String describeRisks(Plan plan) {
-        var steps = plan.steps().stream().filter(step -> !(step.action() instanceof Action.CommitLog));
+        var steps = plan.steps().stream()
+                .filter(step -> step.action().as(Action.CommitLog.class).isEmpty());
         var remarks = plan.typedRemarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
         var byHand = plan.with(steps.toList()).with(new Remarks(remarks.toList()));
         var loss = new DataLossText(byHand);

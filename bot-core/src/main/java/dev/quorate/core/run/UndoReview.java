@@ -125,24 +125,26 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     private Result judgeRelease(int number, PodTarget pod) {
         var step = plan.step(number);
         if (step.risk() != Risk.DISASTER || !step.effects().stops()) {
-return new Harmless();
-}
-if (!hasServed(pod.host())) {
-return seen.health() instanceof ClusterHealth.Clear ? new Harmless() : new Harmful("there is no quorum");
-}
-// A rollout goes on once these pods are ready, and their leader could then overwrite a survivor.
-return seen.addresses().stream()
-.filter(host -> !hasServed(host))
-.flatMap(host -> seen.pod(host).stream())
-.filter(PodFacts::awaitsRollout)
-.findFirst()
-.<Result>map(down -> new Harmful("the pending rollout would then start " + down.name() + ", whose data could be overwritten"))
-.orElseGet(Harmless::new);
-}
+            return new Harmless();
+        }
+        if (!hasServed(pod.host())) {
+            return seen.health() instanceof ClusterHealth.Clear ? new Harmless() : new Harmful("there is no quorum");
+        }
+        // A rollout goes on once these pods are ready, and their leader could then overwrite a survivor.
+        return seen.addresses().stream()
+                .filter(host -> !hasServed(host))
+                .flatMap(host -> seen.pod(host).stream())
+                .filter(PodFacts::awaitsRollout)
+                .findFirst()
+                .<Result>map(down -> new Harmful(
+                        "the pending rollout would then start " + down.name() + ", whose data could be overwritten"))
+                .orElseGet(Harmless::new);
+    }
 
-private boolean hasServed(Address host) {
-return plan.start().seats().stream().anyMatch(seat -> seat.healthy() && seat.address().equals(host));
-}
+    private boolean hasServed(Address host) {
+        return plan.start().seats().stream()
+                .anyMatch(seat -> seat.healthy() && seat.address().equals(host));
+    }
 
     /// Whether the undo that was skipped would have removed or stopped the member on this host.
     private boolean keepsMemberOn(Address host, int skipped) {

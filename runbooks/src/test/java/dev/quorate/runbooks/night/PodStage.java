@@ -48,6 +48,9 @@ final class PodStage extends MemoryStage {
     /// By ordinal, the members whose data only a fault may destroy.
     private final Map<Integer, Set<MemberId>> keptData = new HashMap<>();
 
+    /// What the cluster had before the first client of the night. A copy without it is no better for its later writes.
+    private final Writes initial;
+
     private boolean isRunAtWork;
     private boolean isApiAway;
     private int planSteps;
@@ -61,6 +64,7 @@ final class PodStage extends MemoryStage {
         if (PodNights.hasKillingProbes(night)) {
             pods.useProbesThatNeedQuorum();
         }
+        initial = super.inspect().served().orElseThrow();
         repeat(KUBERNETES_TICKS, pods::advance);
     }
 
@@ -253,7 +257,12 @@ final class PodStage extends MemoryStage {
         var truth = super.inspect();
         var disks = new HashMap<String, Writes>();
         pods.intactDisks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
-        return new Truth(truth.acknowledged(), disks, truth.served(), truth.clusterVersion(), truth.hasNoSpaceAlarm());
+        return new Truth(
+                truth.acknowledged().plus(initial),
+                disks,
+                truth.served(),
+                truth.clusterVersion(),
+                truth.hasNoSpaceAlarm());
     }
 
     /// While a majority keeps its data, nothing excuses a lost write.

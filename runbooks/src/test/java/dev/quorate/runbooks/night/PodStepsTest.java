@@ -100,14 +100,14 @@ class PodStepsTest {
     }
 
     @Test
-void an_abort_lets_no_rollout_start_the_survivor_beside_an_empty_cluster() {
-var verdict = play(new Task(Operation.RECOVER, REPAIRED, Optional.of(Kind.WIPE)), Mishap.TEMPLATE_CHANGES, 22);
+    void an_abort_lets_no_rollout_start_the_survivor_beside_an_empty_cluster() {
+        var verdict = play(new Task(Operation.RECOVER, REPAIRED, Optional.of(Kind.WIPE)), Mishap.TEMPLATE_CHANGES, 22);
 
-assertThat(verdict.violations()).as(verdict::toString).isEmpty();
-assertThat(verdict.toString()).contains("the pending rollout would then start etcd-1");
-}
+        assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+        assertThat(verdict.toString()).contains("the pending rollout would then start etcd-1");
+    }
 
-@Test
+    @Test
     void the_advice_after_an_aborted_replacement_makes_the_pod_a_member_again() {
         var verdict = play(replacement(Kind.WIPE), Mishap.RUN_IS_ABORTED, 50);
 

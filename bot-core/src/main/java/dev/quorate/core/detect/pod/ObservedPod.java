@@ -326,7 +326,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Whether a rolling update has yet to replace some pod.
     public boolean isRolloutPending() {
-return all(seen()).anyMatch(pod -> pod.facts.awaitsRollout());
+        return all(seen()).anyMatch(pod -> pod.facts.awaitsRollout());
     }
 
     /// Returns a pod in which etcd answers, with or without a quorum, and whose template is older than this pod's.
