@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads the log of a pod's etcd, also that of its previous run, and merges the pod's events into it.
+/// Reads the log of a pod's etcd, also of its previous run and of a repair's failed start, with the pod's events.
 record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
     /// Enough to reach back over the stack traces of a crash. `limitBytes` is of no use, because it cuts off the end.
     private static final int TAIL_LINES = 2000;
@@ -38,13 +38,15 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
         var isLost = pod.isNodeSilent();
         var limit = isLost && deadline.compareTo(LOST_NODE_DEADLINE) > 0 ? LOST_NODE_DEADLINE : deadline;
         var requests = new Requests(api, pod.set().name().namespace(), clock, limit);
-        var path = "pods/" + pod.name() + "/log?container=" + pod.template().container() + "&timestamps=true&tailLines="
-                + TAIL_LINES;
+        var path = toLogPath(pod, pod.template().container());
         var current = requests.startText(path);
         var lines = new ArrayList<LogLine>();
         if (status.restarts() > 0) {
-            lines.addAll(readPrevious(requests, path));
+            lines.addAll(readEndedRun(requests, path + "&previous=true"));
         }
+        pod.repair()
+                .findFailedJoin()
+                .ifPresent(join -> lines.addAll(readEndedRun(requests, toLogPath(pod, join.name()))));
         try {
             var log = requests.await(current);
             var run = new RunLogParser(redaction).parse(log);
@@ -59,10 +61,14 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
         return lines;
     }
 
+    private static String toLogPath(PodFacts pod, String container) {
+        return "pods/" + pod.name() + "/log?container=" + container + "&timestamps=true&tailLines=" + TAIL_LINES;
+    }
+
     /// kubelet may have deleted that log, which is no fault.
-    private List<LogLine> readPrevious(Requests requests, String path) {
+    private List<LogLine> readEndedRun(Requests requests, String path) {
         try {
-            return new RunLogParser(redaction).parse(requests.await(requests.startText(path + "&previous=true")));
+            return new RunLogParser(redaction).parse(requests.await(requests.startText(path)));
         } catch (KubernetesException _) {
             return List.of();
         }

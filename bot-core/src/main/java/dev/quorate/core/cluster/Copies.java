@@ -225,7 +225,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private Optional<String> findDivergence(DataDirectory data) {
         var shared = data.database().map(DatabaseEnd::shared).orElse(Shared.UNKNOWN);
         if (shared == Shared.NO) {
-            return Optional.of("the cluster has a different write at that revision");
+            return Optional.of("the cluster has a different write at or before that revision");
         }
         if (data.end().filter(end -> end.term() > cluster.term()).isPresent()) {
             return Optional.of("its write-ahead log has a later Raft term than the cluster");

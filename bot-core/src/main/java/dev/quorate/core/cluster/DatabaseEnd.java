@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 /// - `reproducible`: a new member would get exactly this data. Either the log begins at a snapshot, so that etcd sends
 ///   the database, or the log still has every entry that was applied. False if that is not known
 /// - `members`: the list that etcd would start with, as [StoredMembership] reads it; empty if that is damaged
+/// - `oldest`: the first changes that it still has
 public record DatabaseEnd(
         long revision,
         long index,
@@ -34,11 +35,42 @@ public record DatabaseEnd(
         long bytes,
         Optional<Version> clusterVersion,
         boolean reproducible,
-        List<StoredMembers.One> members) {
+        List<StoredMembers.One> members,
+        OldestChanges oldest) {
+
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
         members = List.copyOf(members);
+    }
+
+    public DatabaseEnd(
+            long revision,
+            long index,
+            Optional<StoredChange> newest,
+            Shared shared,
+            Set<MemberId> learners,
+            List<Alarm> alarms,
+            boolean growing,
+            Optional<LogEntry> lastWrite,
+            long bytes,
+            Optional<Version> clusterVersion,
+            boolean reproducible,
+            List<StoredMembers.One> members) {
+        this(
+                revision,
+                index,
+                newest,
+                shared,
+                learners,
+                alarms,
+                growing,
+                lastWrite,
+                bytes,
+                clusterVersion,
+                reproducible,
+                members,
+                OldestChanges.NONE);
     }
 
     public DatabaseEnd(
@@ -123,6 +155,10 @@ public record DatabaseEnd(
         return copyWith(copy -> copy.reproducible = found);
     }
 
+    public DatabaseEnd with(OldestChanges found) {
+        return copyWith(copy -> copy.oldest = found);
+    }
+
     private DatabaseEnd copyWith(Consumer<Builder> edit) {
         var copy = new Builder();
         edit.accept(copy);
@@ -138,7 +174,8 @@ public record DatabaseEnd(
                 copy.bytes,
                 copy.clusterVersion,
                 copy.reproducible,
-                copy.members);
+                copy.members,
+                copy.oldest);
     }
 
     private final class Builder {
@@ -151,5 +188,6 @@ public record DatabaseEnd(
         Optional<Version> clusterVersion = DatabaseEnd.this.clusterVersion;
         boolean reproducible = DatabaseEnd.this.reproducible;
         List<StoredMembers.One> members = DatabaseEnd.this.members;
+        OldestChanges oldest = DatabaseEnd.this.oldest;
     }
 }

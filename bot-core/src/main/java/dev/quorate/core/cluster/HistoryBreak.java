@@ -110,10 +110,12 @@ public record HistoryBreak(
         if (holders.contains(wal.member()) && !isBornSince(data)) {
             return Timeline.LOST;
         }
-        if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
+        if (stored.shared() == Shared.YES || isBornSince(data)) {
             return Timeline.CURRENT;
         }
-        if (isBornSince(data)) {
+        // A member that was seen to serve with the lost writes is among the holders.
+        var hasFollowedUnseen = !servedBy.contains(wal.member()) && beginsWithLostWrite(stored);
+        if (endsWithOneOf(currentWrites, stored) && !hasFollowedUnseen) {
             return Timeline.CURRENT;
         }
         if (endsWithOneOf(lostWrites, stored) || stored.shared() == Shared.NO) {
@@ -126,13 +128,19 @@ public record HistoryBreak(
         return locateEarlier(stored.revision());
     }
 
-    /// Whether etcd has made this data anew since the lost history was last seen.
+    /// Whether etcd has made this data anew since the lost history was last seen. Its first changes show that without a
+    /// birth time, and also where a leader has overwritten older files.
     boolean isBornSince(HostView.DataDirectory data) {
-        return data.times()
-                .filter(times -> !times.isOfACopy())
-                .flatMap(DataTimes::born)
-                .filter(lost.at()::isBefore)
-                .isPresent();
+        var born = data.times().filter(times -> !times.isOfACopy()).flatMap(DataTimes::born);
+        return born.filter(lost.at()::isBefore).isPresent()
+                || data.database()
+                        .filter(stored -> stored.oldest().contradicts(lostCreations))
+                        .isPresent();
+    }
+
+    private boolean beginsWithLostWrite(DatabaseEnd stored) {
+        return stored.oldest().changes().stream()
+                .anyMatch(first -> isLostWrite(first.key(), first.created(), first.revision()));
     }
 
     private static boolean endsWithOneOf(Map<Long, Set<String>> writes, DatabaseEnd stored) {

@@ -67,4 +67,11 @@ public record PodRepairFacts(
     public Stream<Ephemeral> joinContainers() {
         return containers.stream().filter(one -> one.name().startsWith(JOIN_PREFIX));
     }
+
+    /// Returns the last container in which a repair has started etcd, if that has failed. Only its log says why.
+    public Optional<Ephemeral> findFailedJoin() {
+        return joinContainers()
+                .reduce((_, later) -> later)
+                .filter(one -> one.state() instanceof PodFacts.Exited exit && exit.code() != 0);
+    }
 }

@@ -58,6 +58,16 @@ public final class BoltBucket {
         return found;
     }
 
+    /// Returns the first entries in their order: as many as asked for, or fewer if the first page has no more.
+    List<BucketEntry> readFirst(int count) throws IOException {
+        var page = descendToLeaf(_ -> 0);
+        var found = new ArrayList<BucketEntry>();
+        for (var number = 0; number < Math.min(count, page.count()); number++) {
+            found.add(page.readEntry(number));
+        }
+        return found;
+    }
+
     /// Returns the pages from the root to the last leaf.
     List<BoltPage> readRightEdge() throws IOException {
         var pages = new ArrayList<BoltPage>();

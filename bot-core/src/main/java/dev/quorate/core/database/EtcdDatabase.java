@@ -3,6 +3,7 @@ package dev.quorate.core.database;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.OldestChanges;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
@@ -35,6 +36,8 @@ public final class EtcdDatabase {
 
     /// How many of the last changes are read, to compare them with a cluster that has compacted them.
     private static final int RECENT_CHANGES = 8;
+
+    private static final int OLDEST_CHANGES = 32;
 
     /// No user-chosen name can match these: Go escapes a quote within a string as `\\"`.
     private static final String LEARNER_JSON = "\"isLearner\":true";
@@ -69,6 +72,7 @@ public final class EtcdDatabase {
                     ? toChange(last.get(), newest, readRecentKeys(keys))
                     : Optional.<StoredChange>empty();
             var end = new DatabaseEnd(Math.max(newest, compacted), index, change)
+                    .with(tryReadOldest(keys, compacted > 0))
                     .withMembers(tryReadMembers(bolt))
                     .alarmed(readAlarms(bolt))
                     .withSize(bolt.allocatedBytes())
@@ -220,6 +224,19 @@ public final class EtcdDatabase {
             }
         }
         return recent.tailMap(incomplete, false);
+    }
+
+    private static OldestChanges tryReadOldest(BoltBucket keys, boolean isCompacted) {
+        var changes = new ArrayList<StoredChange>();
+
+        try {
+            for (var entry : keys.readFirst(OLDEST_CHANGES)) {
+                toChange(entry, readLong(entry.key()), new TreeMap<>()).ifPresent(changes::add);
+            }
+        } catch (IOException _) {
+            return OldestChanges.NONE;
+        }
+        return new OldestChanges(changes, isCompacted);
     }
 
     private static boolean isFirstOfItsRevision(BucketEntry entry) {

@@ -1,12 +1,16 @@
 package dev.quorate.core.history;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.OldestChanges;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import java.util.Comparator;
@@ -68,36 +72,76 @@ public record HistoryMark(
     }
 
     /// Returns a break that only the hosts show: members began again with empty disks, and lost their quorum before
-    /// the bot saw them serve. The log of such a member conflicts with one from before the mark.
+    /// the bot saw them serve.
     public Optional<HistoryBreak> findBreakOnHosts(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
-            return Optional.empty();
-        }
+        return seen.health() instanceof ClusterHealth.NoQuorum
+                ? findConflictOfLogs(seen).or(() -> findOtherBeginning(seen))
+                : Optional.empty();
+    }
+
+    /// The log of such a member conflicts with one from before the mark.
+    private Optional<HistoryBreak> findConflictOfLogs(ClusterState seen) {
         var younger = seen.addresses().stream()
                 .filter(host -> Lineage.isFoundedAfter(sighting.at(), host, seen))
                 .toList();
-        var founders = younger.stream()
-                .flatMap(host -> seen.wal(host).stream())
-                .map(HostView.WalIdentity::member)
-                .collect(Collectors.toSet());
-        var found = new Sighting(sighting.cluster(), 0, 0, sighting.at());
         return seen.addresses().stream()
                 .filter(host -> !younger.isEmpty() && !younger.contains(host))
                 .flatMap(host -> seen.database(host).stream())
                 .filter(stored -> stored.shared() == Shared.NO)
                 .map(stored -> Math.min(stored.revision(), sighting.revision()))
                 .min(Comparator.naturalOrder())
-                .map(firstLost -> new HistoryBreak(
-                        sighting,
-                        found,
-                        found.at(),
-                        HistoryBreak.Sign.OTHER_KEYS,
-                        new HistoryBreak.Fork(0, Math.max(2, firstLost), sighting.at()),
-                        Set.of(),
-                        founders,
-                        evidence.recent(),
-                        Map.of(),
-                        Map.of()));
+                .map(firstLost -> toBreak(firstLost, younger, seen));
+    }
+
+    /// Its database lacks the oldest keys. That matters once its revision would pass for the newest.
+    private Optional<HistoryBreak> findOtherBeginning(ClusterState seen) {
+        var younger = seen.addresses().stream()
+                .filter(host -> seen.data(host)
+                        .filter(data -> hasBegunAgain(data, seen))
+                        .isPresent())
+                .toList();
+        var copies = seen.addresses().stream()
+                .flatMap(host -> Copy.on(host, seen).stream())
+                .toList();
+        return younger.stream()
+                .filter(host -> Copy.on(host, seen)
+                        .filter(own -> copies.stream().noneMatch(other -> other.isAheadOf(own)))
+                        .isPresent())
+                .findFirst()
+                .flatMap(seen::database)
+                .map(stored -> toBreak(Math.min(stored.oldest().lastRevision(), sighting.revision()), younger, seen));
+    }
+
+    private boolean hasBegunAgain(HostView.DataDirectory data, ClusterState seen) {
+        var creations = evidence.oldest().created();
+        var own = data.database().map(DatabaseEnd::oldest).orElse(OldestChanges.NONE);
+        var others = seen.addresses().stream().flatMap(host -> seen.database(host).stream());
+        return data.wal()
+                        .filter(log -> log.cluster().equals(sighting.cluster()))
+                        .isPresent()
+                && data.times()
+                        .filter(times -> times.written().isAfter(sighting.at()))
+                        .isPresent()
+                && (own.contradicts(creations) || others.anyMatch(other -> own.contradicts(creations, other.oldest())));
+    }
+
+    private HistoryBreak toBreak(long firstLost, List<Address> younger, ClusterState seen) {
+        var founders = younger.stream()
+                .flatMap(host -> seen.wal(host).stream())
+                .map(HostView.WalIdentity::member)
+                .collect(Collectors.toSet());
+        var found = new Sighting(sighting.cluster(), 0, 0, sighting.at());
+        return new HistoryBreak(
+                sighting,
+                found,
+                found.at(),
+                HistoryBreak.Sign.OTHER_KEYS,
+                new HistoryBreak.Fork(0, Math.max(2, firstLost), sighting.at()),
+                Set.of(),
+                founders,
+                evidence.recent(),
+                Map.of(),
+                evidence.oldest().created());
     }
 
     /// Each revision takes an entry of the Raft log, and elections, leases and compactions take more. So the

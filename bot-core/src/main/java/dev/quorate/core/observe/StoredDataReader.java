@@ -11,7 +11,10 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.OldestChanges;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -152,6 +155,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     }
 
     /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
+    /// The copy may have taken that from the cluster, on top of other data, so its oldest change must agree too.
     private DatabaseEnd compareWithCluster(DatabaseEnd stored, ClusterState seen) {
         return stored.newest()
                 .filter(newest ->
@@ -159,8 +163,17 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 .flatMap(newest -> seen.answered().stream()
                         .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
-                        .map(view -> stored.with(cluster.etcd().hasChange(newest, view.endpoint(), ENDPOINT_DEADLINE))))
+                        .map(view -> stored.with(findChanges(newest, stored.oldest(), view.endpoint()))))
                 .orElse(stored);
+    }
+
+    private Shared findChanges(StoredChange newest, OldestChanges oldest, Url endpoint) {
+        var shared = cluster.etcd().hasChange(newest, endpoint, ENDPOINT_DEADLINE);
+        var differs = shared == Shared.NO
+                || oldest.changes().stream()
+                        .limit(1)
+                        .anyMatch(first -> cluster.etcd().hasChange(first, endpoint, ENDPOINT_DEADLINE) == Shared.NO);
+        return differs ? Shared.NO : shared;
     }
 
     static ClusterState updateData(ClusterState seen, Address host, UnaryOperator<DataDirectory> change) {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.OldestChanges;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 /// One `member` directory: whose it is, and all that this member knows of its cluster. Every entry of its log is
 /// committed and applied. Its lists are immutable, so members can share them. Guarded by its cluster.
 final class SimulatedMemberData {
+    private static final int REVISIONS_ON_FIRST_PAGE = 8;
+
     final ClusterId cluster;
     final MemberId member;
     private final Instant createdAt;
@@ -198,11 +201,18 @@ final class SimulatedMemberData {
                                 one.learner() || (losesPromotions && promotedIds.contains(one.id())),
                                 one.peerUrls().getFirst().toString()))
                         .toList())
+                .with(readOldestChanges())
                 .alarmed(alarms)
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
         return StoredMembership.correctRoles(
                 new StoredMembership.ConfState(memberIds(Member::voter), memberIds(Member::learner)), file);
+    }
+
+    private OldestChanges readOldestChanges() {
+        var last = newestChange.atRevision(REVISIONS_ON_FIRST_PAGE);
+        var changes = last.history().filter(change -> change.revision > 1).map(SimulatedRevision::toStoredChange);
+        return new OldestChanges(changes.toList().reversed(), compactRevision > 0);
     }
 
     private Set<MemberId> memberIds(Predicate<Member> role) {

@@ -68,7 +68,7 @@ class CopiesTest {
         var copies = copies(cluster(700).host(1, host -> host.holds(298, 40, Shared.NO)));
         assertThat(copies.words(DOWN))
                 .isEqualTo("the running cluster has revision 700, while 10.0.1.1 has revision 298 (last written 01:32"
-                        + " UTC), and the cluster has a different write at that revision");
+                        + " UTC), and the cluster has a different write at or before that revision");
     }
 
     @Test

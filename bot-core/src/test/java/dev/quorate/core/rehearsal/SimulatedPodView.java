@@ -60,7 +60,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
         return data.at(data.times().map(times -> new DataTimes(times.written(), Optional.empty())));
     }
 
-    /// The last two runs of etcd's own container, and the events.
+    /// The last two runs of etcd's own container, a repair's failed start, and the events.
     List<LogLine> log(Instant now) {
         var lines = new ArrayList<LogLine>();
         replica.pod.ifPresent(pod -> {
@@ -68,6 +68,10 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                     new LogLine(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message())));
             if (replica.nodeLost.isEmpty()) {
                 pod.runs.stream().skip(Math.max(0, pod.runs.size() - 2)).forEach(run -> lines.addAll(tail(run, now)));
+                var failed = podFacts().repair().findFailedJoin();
+                pod.ephemerals.stream()
+                        .filter(one -> failed.equals(Optional.of(one.toFacts())))
+                        .forEach(one -> lines.addAll(one.run.orElseThrow().log));
             }
         });
         if (replica.nodeLost.isPresent()) {

@@ -78,7 +78,7 @@ final class PodDataCause implements PodCause {
         var host = pod.host();
         var logged = host.lastStart().findEvidence(ForeignDataCause.REMOVED_LINE);
         var isUnlisted = host.quorum().isPresent() && !host.isMember();
-        if (logged.isEmpty() && !(isUnlisted && pod.lastExit().isPresent())) {
+        if (logged.isEmpty() && !(isUnlisted && (pod.lastExit().isPresent() || waitsForOldPeers(pod)))) {
             return Optional.empty();
         }
         if (host.member().filter(member -> member.voter() && member.started()).isPresent() && !pod.isLeftOutOfLoss()) {
@@ -101,6 +101,13 @@ final class PodDataCause implements PodCause {
         var cured = new DataLossCures(host).addCures(finding);
         return Optional.of(cured.meaning(
                 "A removed member cannot rejoin with its old data, so restarts do not help. " + cured.meaning()));
+    }
+
+    /// With the data from before a restore, etcd never learns that it is no member, and runs on.
+    private static boolean waitsForOldPeers(ObservedPod pod) {
+        return pod.facts().isRunning()
+                && !RolloutCause.isBeingReplaced(pod)
+                && new HangingScriptCause().detect(pod).isEmpty();
     }
 
     private static Optional<Finding> detectFullVolume(ObservedPod pod) {

@@ -118,7 +118,7 @@ final class RolloutCause implements PodCause {
     }
 
     /// An etcd that answers has started, and whatever keeps it from serving is another fault.
-    private static boolean isBeingReplaced(ObservedPod pod) {
+    static boolean isBeingReplaced(ObservedPod pod) {
         var since = pod.seen().at().minus(USUAL_START);
         var hasJustStarted = ObservedMember.at(pod.host().address(), pod.seen())
                 .filter(ObservedMember::hasStartedSinceSilence)
