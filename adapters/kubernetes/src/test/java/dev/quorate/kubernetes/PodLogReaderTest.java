@@ -44,6 +44,27 @@ final class PodLogReaderTest {
     }
 
     @Test
+    void addsTheLogOfARepairsLastStartIfThatHasFailed() {
+        api.put(CURRENT, log("10:01", List.of("stopped by the hold")));
+        api.put(CURRENT.replace("=etcd", "=join-1"), log("10:02", List.of("panic: bad page")));
+
+        putPodWithJoin(2);
+        assertThat(texts()).containsExactly("stopped by the hold", "panic: bad page");
+
+        putPodWithJoin(0);
+        assertThat(texts()).containsExactly("stopped by the hold");
+    }
+
+    private void putPodWithJoin(int exitCode) {
+        api.put("pods/etcd-1", """
+            {metadata:{name:'etcd-1', uid:'pod-uid', creationTimestamp:'2026-03-01T10:00:00Z'},
+             spec:{nodeName:'node2', containers:[%s], ephemeralContainers:[{name:'join-1'}]},
+             status:{ephemeralContainerStatuses:[{name:'join-1', state:{terminated:{exitCode:%d,
+              startedAt:'2026-03-01T10:02:00Z', finishedAt:'2026-03-01T10:02:01Z'}}}]}}\
+            """.formatted(InMemoryKubernetes.PLAIN, exitCode));
+    }
+
+    @Test
     void showsARunOnceThatIsBothThePreviousAndTheCurrentOne() {
         var run = log("10:01", List.of("again", "again", "end"));
         api.put(PREVIOUS, run);

@@ -232,7 +232,7 @@ public final class Advisor {
     /// A request that gets kubectl commands stays beside the other cures, which may lose more data.
     private boolean leadsNowhere(Cure.Command command) {
         return findRefusal(command.request())
-                .filter(refusal -> !PlanByHand.isOfferedBy(refusal))
+                .filter(refusal -> !PlanByHand.isOfferedBy(refusal, seen))
                 .isPresent();
     }
 

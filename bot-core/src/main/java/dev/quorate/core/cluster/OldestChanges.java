@@ -16,11 +16,14 @@ public record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
 
     /// Whether the file is certainly not of a history in which these keys were created at these revisions.
     public boolean contradicts(Map<String, Long> creations) {
-        return !isCompacted && creations.entrySet().stream().filter(known -> known.getValue() <= lastRevision()).anyMatch(known -> !keysAt(known.getValue()).contains(known.getKey()));
+        return !isCompacted
+                && creations.entrySet().stream()
+                        .filter(known -> known.getValue() <= lastRevision())
+                        .anyMatch(known -> !keysAt(known.getValue()).contains(known.getKey()));
     }
 
-    /// Whether the other file shows one of these creations at a revision at which this one has only other keys. That is
-    /// certain after compactions too: within one history, the more compacted file has a part of the other's changes.
+    /// Whether the other file shows one of these creations at a revision at which this one has only other keys.
+    /// That is certain after compactions too, because they only take changes away.
     public boolean contradicts(Map<String, Long> creations, OldestChanges other) {
         return creations.entrySet().stream().anyMatch(known -> {
             var own = keysAt(known.getValue());
@@ -35,6 +38,9 @@ public record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
     }
 
     private List<String> keysAt(long revision) {
-        return changes.stream().filter(change -> change.revision() == revision && revision <= lastRevision()).map(StoredChange::key).toList();
+        return changes.stream()
+                .filter(change -> change.revision() == revision && revision <= lastRevision())
+                .map(StoredChange::key)
+                .toList();
     }
 }

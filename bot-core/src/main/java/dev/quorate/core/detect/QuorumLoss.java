@@ -129,8 +129,14 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return Optional.of(allMovedFinding(moved, away));
         }
         var reachesAnyHost = seen.hosts().stream().anyMatch(host -> host.seen().isPresent());
+        // A pod starts by itself when its node is back, so the advice on that node must not come before the holds.
+        var needsAbsentPod = isInPods()
+                && !away.isEmpty()
+                && (isStartBlocked() || seen.lineage().continuity().openBreak().isPresent());
         return Optional.of(
-                others.size() < majority && reachesAnyHost ? unreachableFinding(away) : noQuorumFinding(away));
+                (others.size() < majority || needsAbsentPod) && reachesAnyHost
+                        ? unreachableFinding(away)
+                        : noQuorumFinding(away));
     }
 
     /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And

@@ -1,6 +1,7 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -21,6 +22,9 @@ import java.util.StringJoiner;
 
 /// Decides which requests for a StatefulSet go to their runbook. The others are refused with commands for a person.
 final class StatefulSetGuard {
+
+    private static final String NO_ROLE =
+            "I may not change its pods. The Role in " + PodRepairFacts.ROLE_FILE + " would allow that.";
 
     private StatefulSetGuard() {}
 
@@ -49,7 +53,7 @@ final class StatefulSetGuard {
             case NONE -> refuse(seen, "I have no plan for that in a StatefulSet.", runbook.adviseOnPods(ask, seen));
             case CHANGES_PODS -> hasRole ? runbook.plan(ask, seen) : printPlan(runbook, ask, seen);
             case CHANGES_PODS_OR_ADVISES ->
-                hasRole ? runbook.plan(ask, seen) : refuse(seen, PlanByHand.NO_ROLE, runbook.adviseOnPods(ask, seen));
+                hasRole ? runbook.plan(ask, seen) : refuse(seen, NO_ROLE, runbook.adviseOnPods(ask, seen));
             case LEAVES_PODS_ALONE -> runbook.plan(ask, seen);
         };
     }
@@ -59,7 +63,7 @@ final class StatefulSetGuard {
         var planned = ClusterIdGuard.refuseIfForeign(runbook.plan(ask, FailureScenarios.withRepairRole(seen)), seen);
         return planned instanceof Plan plan
                         && plan.actions(PodAction.class).findAny().isPresent()
-                ? refuse(seen, PlanByHand.NO_ROLE, new PlanByHand(plan, seen).toRemedy(describeRisks(plan)))
+                ? refuse(seen, NO_ROLE, new PlanByHand(plan, seen).toRemedy(describeRisks(plan)))
                 : planned;
     }
 

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.store.AuditRecord;
@@ -98,7 +99,8 @@ record PastRun(
                 run.state(),
                 run.hasChangedAnything(),
                 run.passedPointsOfNoReturn().stream().anyMatch(step -> step <= run.verified())
-                        || (kind == Kind.RESTORE && isLeftServing),
+                        || (kind == Kind.RESTORE && isLeftServing)
+                        || leavesPodAlone(run),
                 kind == Kind.RESTORE && !run.hasChangedAnything() ? 0 : highestRevision(plan),
                 undidLiveRestore(run) && !isLeftServing ? List.of() : affectedHosts(run),
                 plan.leftToJoin(),
@@ -167,6 +169,20 @@ record PastRun(
                 .filter(number -> number <= run.mark().step() || run.left().contains(number))
                 .count();
         return run.state() == RunState.FAILED && run.mark().isUndo() && 2 * standing > starts.size();
+    }
+
+    /// The rollback of a recovery ends at a lone start that may have had clients.
+    private static boolean leavesPodAlone(RunProgress run) {
+        var number = run.mark().step();
+        return run.state() == RunState.FAILED
+                && number >= 1
+                && run.isRollbackLimit(number)
+                && run.plan()
+                        .step(number)
+                        .action()
+                        .as(PodAction.StartInPod.class)
+                        .filter(PodAction.StartInPod::forcesNewCluster)
+                        .isPresent();
     }
 
     /// A playbook or a reboot may start the members of a paused restore. Its rollback then halts for good, and the next

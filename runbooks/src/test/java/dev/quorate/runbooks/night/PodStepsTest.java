@@ -108,6 +108,14 @@ class PodStepsTest {
     }
 
     @Test
+    void a_survivor_that_has_taken_the_entries_of_an_empty_cluster_is_still_the_source() {
+        var verdict = play(new Task(Operation.RECOVER, REPAIRED, Optional.of(Kind.WIPE)), Mishap.OTHER_ETCD_DIES, 2);
+
+        assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+        assertThat(verdict.events()).as(verdict::toString).contains("outcome: done");
+    }
+
+    @Test
     void the_advice_after_an_aborted_replacement_makes_the_pod_a_member_again() {
         var verdict = play(replacement(Kind.WIPE), Mishap.RUN_IS_ABORTED, 50);
 
@@ -141,7 +149,12 @@ class PodStepsTest {
         "50000100, the backup of a recovery takes the place of a damaged database",
         "50000343, a probe kills the survivor, and two empty pods found a cluster",
         "51000019, a second survivor follows the empty cluster",
-        "51000026, the survivor has a template that etcd refuses"
+        "51000026, the survivor has a template that etcd refuses",
+        "52000210, a pod has put the survivor's entries on top of an empty cluster's",
+        "53000018, a pod gets a new volume beside an empty one",
+        "53000108, the node of a survivor returns after that of an emptied pod",
+        "53000143, a recovery is aborted after the lone start, and a held pod loses its helper",
+        "53000160, the node of the only restored pod stays away"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

@@ -236,6 +236,39 @@ class UnreadVolumeAdviceTest {
                 .doesNotContain(RECOVER);
     }
 
+    @Test
+    void a_database_that_only_the_lone_start_shows_to_be_damaged_is_no_longer_the_source() throws InterruptedException {
+        saveAndWrite();
+        IntStream.range(0, 3).forEach(bot.pods::hold);
+        bot.waitAWhile();
+        wipe(1, 2);
+        run(RESTORE + " latest");
+        abort();
+        bot.pods.damageDatabase(0);
+        assertThat(nextStep()).contains(RECOVER);
+
+        run(RECOVER);
+        abort();
+
+        assertThat(diagnose()).contains("etcd is down in etcd-0 because its database is damaged");
+        assertThat(nextStep()).contains(RESTORE).doesNotContain(RECOVER);
+    }
+
+    @Test
+    void a_pod_that_runs_with_the_data_from_before_a_restore_is_named() throws InterruptedException {
+        saveAndWrite();
+        bot.pods.loseNode(2);
+        bot.waitAWhile();
+        run(RESTORE + " latest lost etcd-2");
+        bot.pods.bringNodeBack(2);
+        bot.pods.evict(2);
+        bot.clock.advance(Duration.ofMinutes(4));
+
+        assertThat(diagnose()).contains("etcd-2 is not a member of the cluster, but its pod lives on");
+        run("replace member etcd-2");
+        assertThat(bot.pods.areAllReady()).isTrue();
+    }
+
     private void abort() throws InterruptedException {
         var told = bot.told();
         bot.says("alice", "abort");

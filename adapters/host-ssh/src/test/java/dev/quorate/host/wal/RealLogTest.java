@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -86,6 +87,30 @@ public final class RealLogTest {
             assertThat(newest.recent())
                     .containsEntry(revision, Set.of(key))
                     .containsEntry(revision - 1, Set.of(HexFormat.of().formatHex("key 298".getBytes(UTF_8))));
+        }
+    }
+
+    @Test
+    void the_first_changes_of_a_database_tell_its_history_until_a_compaction_takes_them() throws Exception {
+        var first = HexFormat.of().formatHex("key 0".getBytes(UTF_8));
+        try (var member = new RealMember(data, 100_000)) {
+            for (var number = 0; number < 300; number++) {
+                member.put("key " + number, new byte[100]);
+            }
+            member.stop();
+            var whole = read(1).database().orElseThrow().oldest();
+            assertThat(whole.changes()).startsWith(new StoredChange(first, 2, 2));
+            assertThat(whole.contradicts(Map.of(first, 2L))).isFalse();
+            assertThat(whole.contradicts(Map.of(first, 3L))).isTrue();
+
+            member.start();
+            member.put("key 0", new byte[1]);
+            member.compact(member.status().revision());
+            member.stop();
+            var compacted = read(1).database().orElseThrow().oldest();
+            assertThat(compacted.isCompacted()).isTrue();
+            assertThat(compacted.contradicts(Map.of(first, 2L))).isFalse();
+            assertThat(compacted.contradicts(Map.of(first, 2L), whole)).isFalse();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,7 +19,10 @@ public record AbsentPodCures(ClusterState seen) {
 
     /// Returns `otherwise` as it is if all pods can run.
     public List<Cure> adviseBringBackOrElse(List<Cure> otherwise) {
-        var absent = pods().stream().filter(DownPodDetector::isMeantToRun).toList();
+        var absent = pods().stream()
+                .filter(DownPodDetector::isMeantToRun)
+                .sorted(Comparator.comparing(ObservedPod::hasServedSinceLoss))
+                .toList();
         if (absent.isEmpty()) {
             return otherwise;
         }
@@ -59,8 +63,9 @@ public record AbsentPodCures(ClusterState seen) {
     /// first.
     List<Cure> afterHolds(List<Cure> cures) {
         var holds = ObservedPod.all(seen)
-                .filter(pod ->
-                        pod.canRunHelper() && !pod.isHeld() && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
+                .filter(pod -> pod.facts().liveUid().isPresent()
+                        && !pod.isHeld()
+                        && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
                 .map(pod -> new PodRepairs(pod)
                         .hold("Hold " + pod.name() + " down first"
                                 + (pod.host().isUp() ? ", though clients use it" : "")

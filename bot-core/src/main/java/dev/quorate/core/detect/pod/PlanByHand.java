@@ -3,7 +3,6 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.data.DataLossCures;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +24,18 @@ import java.util.stream.Stream;
 /// - `seen`: the real observation, without the Role that the plan has supposed
 public record PlanByHand(Plan plan, ClusterState seen) {
 
-    /// Why a request gets commands in place of a plan.
-    public static final String NO_ROLE =
-            "I may not change its pods. The Role in " + PodRepairFacts.ROLE_FILE + " would allow that.";
-
     /// What may stand in jq's program and in the shell's quotes as it is.
     private static final Pattern PLAIN = Pattern.compile("[\\w./:@+=-]*");
 
     /// Whether the request is refused only as a plan, and so is still worth asking.
-    public static boolean isOfferedBy(Refusal refusal) {
-        return refusal.why().equals(NO_ROLE) && refusal.remedy().use() == Remedy.Use.INSTEAD;
+    public static boolean isOfferedBy(Refusal refusal, ClusterState seen) {
+        return refusal.code() == RefusalCode.UNSUPPORTED_INSTALLATION
+                && refusal.remedy().use() == Remedy.Use.INSTEAD
+                && refusal.remedy().cures().stream()
+                        .anyMatch(cure -> !cure.lines().isEmpty())
+                && ObservedPod.all(seen)
+                        .anyMatch(pod ->
+                                !pod.mayBeChanged() && pod.leaveToOperator().isEmpty());
     }
 
     /// `caution` says what the plan gives up.

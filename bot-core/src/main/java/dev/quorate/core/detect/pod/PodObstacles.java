@@ -45,7 +45,7 @@ public record PodObstacles(ObservedPod pod) {
 
     /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
-        var state = pod.isStranded() ? findLoneFounder() : findUnfitForJoin();
+        var state = pod.isStranded() ? findLoneFounder().or(this::findFellowFounders) : findUnfitForJoin();
         return state.or(() -> merge(listForReplacement(), () -> FOLLOW_MANUAL)).or(this::findRunningScripts);
     }
 
@@ -337,6 +337,24 @@ public record PodObstacles(ObservedPod pod) {
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 "On an empty volume, " + pod.name() + " might add itself to the cluster, or start one of its own.",
                 Remedy.diagnose(pod.host().address())));
+    }
+
+    /// Pods without data, or with that of an earlier cluster, would elect a leader together with the new, empty one.
+    private Optional<Obstacle> findFellowFounders() {
+        var others = ObservedPod.all(pod.seen())
+                .filter(other -> other.facts().liveUid().isPresent() && !other.isStranded())
+                .filter(other -> !other.host().isUp() && !other.isHeld())
+                .toList();
+        if (others.isEmpty() || 2 * (others.size() + 1) <= pod.set().replicas()) {
+            return Optional.empty();
+        }
+        var holds = others.stream()
+                .map(other -> new PodRepairs(other).hold("Hold " + other.name() + " down first. It serves no client:"));
+        return Optional.of(new Obstacle(
+                RefusalCode.DATA_AT_RISK,
+                "On a new volume, " + pod.name() + " could found a second cluster with "
+                        + Amounts.list(others.stream().map(ObservedPod::name).toList()) + ".",
+                Remedy.of(holds.toList()).thenAskAgain()));
     }
 
     private static Obstacle beforeAskingAgain(String why, Cure cure) {
