@@ -107,15 +107,14 @@ public record HistoryBreak(
         if (!wal.cluster().equals(lost.cluster())) {
             return Timeline.UNKNOWN;
         }
-        if (holders.contains(wal.member()) && !isBornSince(data)) {
-            return Timeline.LOST;
-        }
-        if (stored.shared() == Shared.YES || isBornSince(data)) {
+        if (isBornSince(data)) {
             return Timeline.CURRENT;
         }
-        // A member that was seen to serve with the lost writes is among the holders.
-        var hasFollowedUnseen = !servedBy.contains(wal.member()) && beginsWithLostWrite(stored);
-        if (endsWithOneOf(currentWrites, stored) && !hasFollowedUnseen) {
+        // A member can take the cluster's entries on top of the lost writes without being seen to serve.
+        if (holders.contains(wal.member()) || (!servedBy.contains(wal.member()) && beginsWithLostWrite(stored))) {
+            return Timeline.LOST;
+        }
+        if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
             return Timeline.CURRENT;
         }
         if (endsWithOneOf(lostWrites, stored) || stored.shared() == Shared.NO) {

@@ -154,7 +154,9 @@ class PodStepsTest {
         "53000018, a pod gets a new volume beside an empty one",
         "53000108, the node of a survivor returns after that of an emptied pod",
         "53000143, a recovery is aborted after the lone start, and a held pod loses its helper",
-        "53000160, the node of the only restored pod stays away"
+        "53000154, a rollout starts a pod with old data while the only restored one is away",
+"53000160, the node of the only restored pod stays away",
+"54000019, a survivor has followed an empty cluster that has compacted its history"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);
