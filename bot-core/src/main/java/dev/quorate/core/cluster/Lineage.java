@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 ///   join a cluster made from a learner's database. They seem retired, and are not
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
 /// - `continuity`: whether it still serves the history that the bot has seen
+/// - `oldestKeys`: the first keys of that history, in hex, each with the revision that created it
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -28,7 +29,8 @@ public record Lineage(
         Set<Address> heldDown,
         Map<String, ClusterId> setAside,
         RecordedSnapshotUses snapshots,
-        Continuity continuity) {
+        Continuity continuity,
+        Map<String, Long> oldestKeys) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -41,6 +43,7 @@ public record Lineage(
         own = Set.copyOf(own);
         heldDown = Set.copyOf(heldDown);
         setAside = Map.copyOf(setAside);
+        oldestKeys = Map.copyOf(oldestKeys);
     }
 
     public Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
@@ -66,8 +69,23 @@ public record Lineage(
         this(had, own, reached, heldDown, setAside, snapshots, Continuity.unchecked());
     }
 
+    public Lineage(
+            List<ClusterId> had,
+            Set<ClusterId> own,
+            long reached,
+            Set<Address> heldDown,
+            Map<String, ClusterId> setAside,
+            RecordedSnapshotUses snapshots,
+            Continuity continuity) {
+        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of());
+    }
+
+    public Lineage withOldestKeys(Map<String, Long> known) {
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known);
+    }
+
     public Lineage with(Continuity found) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -109,13 +127,28 @@ public record Lineage(
                 .filter(id -> !knows(id))
                 .distinct();
         return new Lineage(
-                Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside, snapshots, continuity);
+                Stream.concat(founded, had.stream()).toList(),
+                own,
+                reached,
+                heldDown,
+                setAside,
+                snapshots,
+                continuity,
+                oldestKeys);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
     public Lineage with(Sighting sighting) {
         var ids = had.isEmpty() ? List.of(sighting.cluster()) : had;
-        return new Lineage(ids, own, Math.max(reached, sighting.revision()), heldDown, setAside, snapshots, continuity);
+        return new Lineage(
+                ids,
+                own,
+                Math.max(reached, sighting.revision()),
+                heldDown,
+                setAside,
+                snapshots,
+                continuity,
+                oldestKeys);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -8,7 +8,7 @@ import java.util.List;
 /// - `newer`: how many further keys it has written more often than another group
 /// - `examples`: a few of their names, made printable
 /// - `isComplete`: false if there were too many keys, and only the first were compared
-/// - `hasLostWrite`: whether the group has a write that the cluster lost in its open break, and another group lacks it
+/// - `hasLostWrite`: whether it has an old key, or a write from before an open break, that another group lacks
 public record OwnKeys(long missing, long newer, List<String> examples, boolean isComplete, boolean hasLostWrite) {
     public OwnKeys {
         examples = List.copyOf(examples);

@@ -3,7 +3,7 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.OwnKeys;
@@ -65,8 +65,7 @@ record KeyComparer(EtcdReader etcd) {
         var found = new HashMap<MemberId, OwnKeys>();
         if (sides.size() == different.groups().size()) {
             for (var at = 0; at < sides.size(); at++) {
-                var own = findOwnKeys(
-                        sides.get(at), sides, seen.lineage().continuity().openBreak());
+                var own = findOwnKeys(sides.get(at), sides, seen.lineage());
                 different.groups().get(at).members().forEach(member -> found.put(member.id(), own));
             }
         }
@@ -90,7 +89,7 @@ record KeyComparer(EtcdReader etcd) {
         return Optional.of(new Listing(source, keys, false));
     }
 
-    private OwnKeys findOwnKeys(Listing side, List<Listing> all, Optional<HistoryBreak> openBreak) {
+    private OwnKeys findOwnKeys(Listing side, List<Listing> all, Lineage lineage) {
         var missing = new HashSet<String>();
         var newer = new HashSet<String>();
         for (var other :
@@ -112,12 +111,16 @@ record KeyComparer(EtcdReader etcd) {
                 newer.size(),
                 pickExamples(names),
                 all.stream().allMatch(Listing::isComplete),
-                openBreak.filter(open -> hasLostWrite(side, all, open)).isPresent());
+                hasLostWrite(side, all, lineage));
     }
 
     /// An old disk may end before the last writes that the bot saw, and still have most of what was lost.
-    private static boolean hasLostWrite(Listing side, List<Listing> all, HistoryBreak open) {
-        Predicate<KeyVersion> isLost = key -> open.isLostWrite(key.key(), key.created(), key.modified());
+    /// No break is open if only half of the members began again, but they still lack the oldest keys.
+    private static boolean hasLostWrite(Listing side, List<Listing> all, Lineage lineage) {
+        Predicate<KeyVersion> isLost = key -> lineage.continuity()
+                .openBreak()
+                .map(open -> open.isLostWrite(key.key(), key.created(), key.modified()))
+                .orElseGet(() -> lineage.oldestKeys().getOrDefault(key.key(), 0L) == key.created());
         return side.keys().values().stream()
                 .filter(isLost)
                 .anyMatch(key -> all.stream()

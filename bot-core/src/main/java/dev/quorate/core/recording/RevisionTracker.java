@@ -257,7 +257,10 @@ public final class RevisionTracker {
                 .flatMap(mark -> mark.findBreakOnHosts(seen))
                 .<Continuity>map(Continuity.Broken::new)
                 .orElseGet(() -> continuityOf(memory, isChecked));
-        return seen.with(before).with(withHighest.withFoundersIn(seen).with(continuity));
+        var oldestKeys =
+                memory.mark().map(mark -> mark.evidence().oldest().created()).orElse(Map.of());
+        return seen.with(before)
+                .with(withHighest.withFoundersIn(seen).with(continuity).withOldestKeys(oldestKeys));
     }
 
     private static Continuity continuityOf(Memory memory, boolean isChecked) {

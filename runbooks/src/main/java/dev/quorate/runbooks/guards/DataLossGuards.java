@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -58,12 +59,8 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     }
 
     private Refusal refuseIncomparableData(Copies copies, Address host) {
-        var unit = now.seen().unit(host);
-        var data = new HostFocus(
-                host,
-                "",
-                dataDirectory(host),
-                unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
+        var data =
+                DataMove.findFocus(host, now.seen()).orElseGet(() -> new HostFocus(host, "", dataDirectory(host), ""));
         return refusals.refuse(
                 RefusalCode.DATA_AT_RISK,
                 "I cannot tell whether the cluster has all of this member's data: " + copies.words(host)

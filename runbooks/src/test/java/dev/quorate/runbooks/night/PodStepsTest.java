@@ -155,8 +155,12 @@ class PodStepsTest {
         "53000108, the node of a survivor returns after that of an emptied pod",
         "53000143, a recovery is aborted after the lone start, and a held pod loses its helper",
         "53000154, a rollout starts a pod with old data while the only restored one is away",
-"53000160, the node of the only restored pod stays away",
-"54000019, a survivor has followed an empty cluster that has compacted its history"
+        "53000160, the node of the only restored pod stays away",
+        "54000019, a survivor has followed an empty cluster that has compacted its history",
+        "55000018, an unread pod has served in an empty cluster that the bot never saw",
+        "55000042, two pods serve the same revision, and one lacks the oldest keys",
+        "55000261, the damaged survivor is no member of the empty cluster",
+        "55000311, a compaction hides whether the cluster has the last write of a damaged pod"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

@@ -120,6 +120,11 @@ public final class DamagedDataCause implements HostCause {
         return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL).contains(finding.code());
     }
 
+    /// Also for a host that is no member of the cluster that serves now.
+    public static boolean barsRecovery(ObservedHost host) {
+        return detectDamage(host).filter(DamagedDataCause::barsRecovery).isPresent();
+    }
+
     static boolean isOnlyWalDamaged(ObservedHost host) {
         return detectDamage(host)
                 .filter(found -> found.code().equals(DAMAGED_WAL))

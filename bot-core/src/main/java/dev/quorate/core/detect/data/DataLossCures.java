@@ -45,10 +45,18 @@ public record DataLossCures(ObservedHost host) {
 
     private Finding addCuresWithQuorum(Finding finding, ClusterHealth.Clear clear) {
         if (isDataInDoubt(clear)) {
+            // For a pod, the replacement has already halted at that doubt. Its refusal says how a person settles it.
+            var needsPerson = host.view().pod().isPresent()
+                    && host.compareDataToQuorum()
+                            .filter(Copies.Unsure.class::isInstance)
+                            .isPresent();
             return finding.as(Severity.CRITICAL)
                     .meaning("The healthy members may not have all of the cluster's data. Do not replace any member"
                             + " until you know which data is complete.")
-                    .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
+                    .curedBy(
+                            needsPerson
+                                    ? new Cure.Command("Replace the member.", BotCommand.replace(host.address()))
+                                    : adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
         }
         var reason = new Copies(host.seen(), clear).lost().isPresent()
                 ? "This host has no data that the other members lack"

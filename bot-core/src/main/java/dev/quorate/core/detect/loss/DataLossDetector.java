@@ -142,10 +142,7 @@ public final class DataLossDetector implements Detector {
     /// No plan takes another source while this data is in place.
     private static List<Cure> adviseMoveIfUnfit(ObservedHost host) {
         var at = host.address();
-        if (new DamagedDataCause()
-                .detect(host)
-                .filter(DamagedDataCause::barsRecovery)
-                .isPresent()) {
+        if (DamagedDataCause.barsRecovery(host)) {
             return DataMove.advise(
                     "etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
         }

@@ -154,8 +154,11 @@ final class PodDataCause implements PodCause {
         var unexplained =
                 held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
         var lineage = pod.seen().lineage();
-var isFromBeforeRestore = Lineage.logOn(pod.host().view()).flatMap(own -> lineage.current().filter(now -> lineage.supersedes(now, own))).isPresent();
-return held.size() >= pod.set().replicas() || isFromBeforeRestore
+        var isFromBeforeRestore = Lineage.logOn(pod.host().view())
+                .flatMap(own -> lineage.current().filter(now -> lineage.supersedes(now, own)))
+                .isPresent();
+        return held.size() >= pod.set().replicas()
+                || isFromBeforeRestore
                 || lineage.continuity().openBreak().isPresent()
                 || 2 * unexplained > pod.set().replicas();
     }
