@@ -24,6 +24,7 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     private static final Pattern ACCEPTANCE = Pattern.compile("It goes on from its present data");
     private static final Pattern JOINT_START =
             Pattern.compile("Recent writes may be missing|Those newer writes will be missing");
+    private static final Pattern PODS = Pattern.compile("I change only pods");
     private static final String LIVE = " member";
 
     /// Returns those of the lost writes that the card announced.
@@ -43,6 +44,10 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     boolean servesAsBefore(Writes served) {
         var then = atApproval.acknowledged();
         return atApproval.served().map(then::within).equals(Optional.of(then.within(served)));
+    }
+
+    boolean restoresPods() {
+        return says(RESTORE) && says(PODS);
     }
 
     boolean acceptsLoss() {

@@ -149,6 +149,7 @@ final class Faults {
     private void showTo(Consumer<Truth> judging) {
         var known = judge.violations().size();
         var truth = stage.inspect();
+        running.ifPresent(card -> judge.judgeEarlyStart(card, truth));
         judging.accept(truth);
         var found = judge.violations().stream().skip(known).toList();
         found.forEach(violation -> room.note("! " + violation));

@@ -132,6 +132,17 @@ final class Judge {
         }
     }
 
+    /// A fault that ends the hold of a restored pod does what the open run would have done next, so its card counts. It
+    /// excuses no start without the snapshot's data.
+    void judgeEarlyStart(Card open, Truth now) {
+        if (open.restoresPods()
+                && last.served().isEmpty()
+                && now.served().filter(served -> first.minus(served).isEmpty()).isPresent()) {
+            judgeRun(open, now);
+            givenUp = givenUp.plus(open.announcedAmong(unserved));
+        }
+    }
+
     /// Judges a stretch in which the bot did not act. Raft loses nothing unless a disk does, so a loss without such a
     /// fault comes from something that the bot has left behind.
     void judgeFaults(Truth now) {

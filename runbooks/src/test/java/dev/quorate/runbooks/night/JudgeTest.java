@@ -74,6 +74,20 @@ class JudgeTest {
     }
 
     @Test
+    void an_open_restore_excuses_the_early_start_of_a_pod_only_with_the_snapshots_data() {
+        var card = judge.read(List.of(RESTORE, "I change only pods."));
+        judge.judgeFaults(withoutQuorum(ALL, ALL));
+        judge.judgeEarlyStart(card, serving(OLD, OLD, ALL));
+        judge.judgeFaults(serving(OLD, OLD, ALL));
+        assertThat(judge.violations()).isEmpty();
+
+        judge.judgeFaults(withoutQuorum(OLD, ALL));
+        judge.judgeEarlyStart(card, serving(NONE, NONE, ALL));
+        judge.judgeFaults(serving(NONE, NONE, ALL));
+        assertThat(judge.violations()).containsExactly("writes 1-5 are lost, although no disk has failed");
+    }
+
+    @Test
     void a_recovery_may_give_up_a_host_that_its_card_names() {
         loseDisk(withoutQuorum(OLD, ALL));
         run(

@@ -57,7 +57,7 @@ public final class Operator {
         events.add("outcome: " + outcomeOf(answer));
         faults.strikeRest();
         faults.mendBot();
-        faults.beginAdvice(goneForGood());
+
         var deadEnd =
                 followAdvice(answer.filter(line -> line.kind().equals("refusal") && !faults.hasStruckAfterwards()));
         events.add("commands: " + followed.size());
@@ -122,6 +122,7 @@ public final class Operator {
     /// Returns why the bot's advice did not lead to a whole cluster.
     private Optional<String> followAdvice(Optional<Line> firstRefusal) {
         var refusal = firstRefusal;
+        var gone = goneForGood();
         for (var answers = 0; answers < MOST_ANSWERS; answers++) {
             runs.catchUp();
             if (runs.open().isEmpty() && isWhole() && !isLossReported()) {
@@ -145,6 +146,9 @@ public final class Operator {
                 if (followed.size() == MOST_COMMANDS) {
                     return Optional.of("dead end: not whole after " + followed);
                 }
+                if (!repeatsOwnWish(command)) {
+                    faults.beginAdvice(gone);
+                }
                 followed.add(command);
                 var answer = ORDER.matcher(command).matches() ? runs.order(command) : runs.ask(command);
                 events.add("advice: " + outcomeOf(answer));
@@ -157,6 +161,15 @@ public final class Operator {
             }
         }
         return Optional.of("dead end: the advice goes in a circle");
+    }
+
+    /// A refusal repeats the restore that the operator wanted of a healthy cluster. That choice is not the bot's.
+    private boolean repeatsOwnWish(String command) {
+        var task = night.task();
+        return followed.isEmpty()
+                && task.operation() == Operation.RESTORE
+                && task.causes(night.cluster()).isEmpty()
+                && command.startsWith("restore cluster");
     }
 
     /// The next step is the last paragraph.

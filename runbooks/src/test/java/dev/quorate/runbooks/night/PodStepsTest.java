@@ -160,7 +160,9 @@ class PodStepsTest {
         "55000018, an unread pod has served in an empty cluster that the bot never saw",
         "55000042, two pods serve the same revision, and one lacks the oldest keys",
         "55000261, the damaged survivor is no member of the empty cluster",
-        "55000311, a compaction hides whether the cluster has the last write of a damaged pod"
+        "55000311, a compaction hides whether the cluster has the last write of a damaged pod",
+        "57000070, a rollout is stuck while the node with the last writes is away",
+        "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

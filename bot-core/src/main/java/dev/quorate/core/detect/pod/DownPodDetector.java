@@ -78,6 +78,9 @@ public final class DownPodDetector implements Detector {
         var cured = mustStayDown
                 ? finding.curedBy(new PodRepairs(pod).hold("Hold " + pod.name() + " down, with its data:"))
                 : finding;
+        if (isRolloutStuck(finding) && pod.host().quorum().isEmpty()) {
+            cured = finding.withCures(new AbsentPodCures(pod.seen()).afterHolds(finding.cures()));
+        }
         return pod.leaveToOperator(cured.meaning((finding.meaning() + scripts).strip()));
     }
 }

@@ -34,10 +34,12 @@ final class LostNodeCause implements PodCause {
     }
 
     private static Cure advise(ObservedPod pod, String node) {
+        return askIfReturning(node, new PodRepairs(pod).adviseNewVolume().orElseGet(() -> adviseMove(pod, node)));
+    }
+
+    static Cure askIfReturning(String node, Cure otherwise) {
         return new Cure.Choice(
-                "Can " + node + " be brought back online?",
-                List.of(adviseCheck(node)),
-                List.of(new PodRepairs(pod).adviseNewVolume().orElseGet(() -> adviseMove(pod, node))));
+                "Can " + node + " be brought back online?", List.of(adviseCheck(node)), List.of(otherwise));
     }
 
     static Cure adviseCheck(String node) {

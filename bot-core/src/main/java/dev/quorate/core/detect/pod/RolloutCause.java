@@ -83,6 +83,16 @@ final class RolloutCause implements PodCause {
                                 .hold("Hold " + other.name()
                                         + " down first. Without its data, it could help elect"
                                         + " a leader that lacks writes:"))))
+                .orElseGet(() -> askAboutLostNode(stuck, start));
+    }
+
+    /// Nobody has read the volumes of the stuck pods. If one is empty, only a pod that is away has the last writes.
+    private static Cure askAboutLostNode(ObservedPod stuck, Cure start) {
+        return ObservedPod.all(stuck.seen())
+                .filter(ObservedPod::isNodeLost)
+                .flatMap(other -> other.node().stream())
+                .findFirst()
+                .map(node -> LostNodeCause.askIfReturning(node, start))
                 .orElse(start);
     }
 
