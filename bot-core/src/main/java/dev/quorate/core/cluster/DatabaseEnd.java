@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.database.OldestChanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,6 @@ package dev.quorate.core.database;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.OldestChanges;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;

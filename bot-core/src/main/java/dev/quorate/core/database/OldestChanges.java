@@ -1,5 +1,6 @@
-package dev.quorate.core.cluster;
+package dev.quorate.core.database;
 
+import dev.quorate.core.cluster.StoredChange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
-package dev.quorate.core.cluster;
+package dev.quorate.core.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.StoredChange;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
