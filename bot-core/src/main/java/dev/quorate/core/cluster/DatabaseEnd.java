@@ -1,7 +1,7 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.database.OldestChanges;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 /// - `reproducible`: a new member would get exactly this data. Either the log begins at a snapshot, so that etcd sends
 ///   the database, or the log still has every entry that was applied. False if that is not known
 /// - `members`: the list that etcd would start with, as [StoredMembership] reads it; empty if that is damaged
-/// - `oldest`: the first changes that it still has
+/// - `oldest`: the first changes that it still has, in their order
+/// - `compacted`: whether a compaction may have taken earlier ones
 public record DatabaseEnd(
         long revision,
         long index,
@@ -37,12 +38,14 @@ public record DatabaseEnd(
         Optional<Version> clusterVersion,
         boolean reproducible,
         List<StoredMembers.One> members,
-        OldestChanges oldest) {
+        List<StoredChange> oldest,
+        boolean compacted) {
 
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
         members = List.copyOf(members);
+        oldest = List.copyOf(oldest);
     }
 
     public DatabaseEnd(
@@ -71,7 +74,8 @@ public record DatabaseEnd(
                 clusterVersion,
                 reproducible,
                 members,
-                OldestChanges.NONE);
+                List.of(),
+                false);
     }
 
     public DatabaseEnd(
@@ -156,8 +160,21 @@ public record DatabaseEnd(
         return copyWith(copy -> copy.reproducible = found);
     }
 
-    public DatabaseEnd with(OldestChanges found) {
-        return copyWith(copy -> copy.oldest = found);
+    public DatabaseEnd withOldest(List<StoredChange> found, boolean isCompacted) {
+        return copyWith(copy -> {
+            copy.oldest = found;
+            copy.compacted = isCompacted;
+        });
+    }
+
+    /// Whether it is certainly not of a history in which these keys were created at these revisions. After a
+    /// compaction, only one of the `others` can show that.
+    public boolean contradicts(Map<String, Long> creations, List<DatabaseEnd> others) {
+        var own = new OldestChanges(oldest, compacted);
+        return own.contradicts(creations)
+                || others.stream()
+                        .anyMatch(
+                                other -> own.contradicts(creations, new OldestChanges(other.oldest, other.compacted)));
     }
 
     private DatabaseEnd copyWith(Consumer<Builder> edit) {
@@ -176,7 +193,8 @@ public record DatabaseEnd(
                 copy.clusterVersion,
                 copy.reproducible,
                 copy.members,
-                copy.oldest);
+                copy.oldest,
+                copy.compacted);
     }
 
     private final class Builder {
@@ -189,6 +207,7 @@ public record DatabaseEnd(
         Optional<Version> clusterVersion = DatabaseEnd.this.clusterVersion;
         boolean reproducible = DatabaseEnd.this.reproducible;
         List<StoredMembers.One> members = DatabaseEnd.this.members;
-        OldestChanges oldest = DatabaseEnd.this.oldest;
+        List<StoredChange> oldest = DatabaseEnd.this.oldest;
+        boolean compacted = DatabaseEnd.this.compacted;
     }
 }

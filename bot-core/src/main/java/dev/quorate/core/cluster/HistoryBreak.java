@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.Copy.Timeline;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -133,13 +134,12 @@ public record HistoryBreak(
         var born = data.times().filter(times -> !times.isOfACopy()).flatMap(DataTimes::born);
         return born.filter(lost.at()::isBefore).isPresent()
                 || data.database()
-                        .filter(stored -> stored.oldest().contradicts(lostCreations))
+                        .filter(stored -> stored.contradicts(lostCreations, List.of()))
                         .isPresent();
     }
 
     private boolean beginsWithLostWrite(DatabaseEnd stored) {
-        return stored.oldest().changes().stream()
-                .anyMatch(first -> isLostWrite(first.key(), first.created(), first.revision()));
+        return stored.oldest().stream().anyMatch(first -> isLostWrite(first.key(), first.created(), first.revision()));
     }
 
     private static boolean endsWithOneOf(Map<Long, Set<String>> writes, DatabaseEnd stored) {

@@ -71,7 +71,7 @@ public final class EtcdDatabase {
                     ? toChange(last.get(), newest, readRecentKeys(keys))
                     : Optional.<StoredChange>empty();
             var end = new DatabaseEnd(Math.max(newest, compacted), index, change)
-                    .with(tryReadOldest(keys, compacted > 0))
+                    .withOldest(tryReadOldest(keys), compacted > 0)
                     .withMembers(tryReadMembers(bolt))
                     .alarmed(readAlarms(bolt))
                     .withSize(bolt.allocatedBytes())
@@ -225,17 +225,16 @@ public final class EtcdDatabase {
         return recent.tailMap(incomplete, false);
     }
 
-    private static OldestChanges tryReadOldest(BoltBucket keys, boolean isCompacted) {
+    private static List<StoredChange> tryReadOldest(BoltBucket keys) {
         var changes = new ArrayList<StoredChange>();
-
         try {
             for (var entry : keys.readFirst(OLDEST_CHANGES)) {
                 toChange(entry, readLong(entry.key()), new TreeMap<>()).ifPresent(changes::add);
             }
         } catch (IOException _) {
-            return OldestChanges.NONE;
+            return List.of();
         }
-        return new OldestChanges(changes, isCompacted);
+        return changes;
     }
 
     private static boolean isFirstOfItsRevision(BucketEntry entry) {

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -12,7 +11,6 @@ import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.database.OldestChanges;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -109,20 +107,24 @@ public record HistoryMark(
                         .isPresent())
                 .findFirst()
                 .flatMap(seen::database)
-                .map(stored -> toBreak(Math.min(stored.oldest().lastRevision(), sighting.revision()), younger, seen));
+                .map(stored ->
+                        toBreak(Math.min(stored.oldest().getLast().revision(), sighting.revision()), younger, seen));
     }
 
     private boolean hasBegunAgain(HostView.DataDirectory data, ClusterState seen) {
         var creations = evidence.oldest().created();
-        var own = data.database().map(DatabaseEnd::oldest).orElse(OldestChanges.NONE);
-        var others = seen.addresses().stream().flatMap(host -> seen.database(host).stream());
+        var others = seen.addresses().stream()
+                .flatMap(host -> seen.database(host).stream())
+                .toList();
         return data.wal()
                         .filter(log -> log.cluster().equals(sighting.cluster()))
                         .isPresent()
                 && data.times()
                         .filter(times -> times.written().isAfter(sighting.at()))
                         .isPresent()
-                && (own.contradicts(creations) || others.anyMatch(other -> own.contradicts(creations, other.oldest())));
+                && data.database()
+                        .filter(own -> own.contradicts(creations, others))
+                        .isPresent();
     }
 
     private HistoryBreak toBreak(long firstLost, List<Address> younger, ClusterState seen) {

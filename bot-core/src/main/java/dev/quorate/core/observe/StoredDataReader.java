@@ -14,7 +14,6 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.OldestChanges;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -167,10 +166,10 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 .orElse(stored);
     }
 
-    private Shared findChanges(StoredChange newest, OldestChanges oldest, Url endpoint) {
+    private Shared findChanges(StoredChange newest, List<StoredChange> oldest, Url endpoint) {
         var shared = cluster.etcd().hasChange(newest, endpoint, ENDPOINT_DEADLINE);
         var differs = shared == Shared.NO
-                || oldest.changes().stream()
+                || oldest.stream()
                         .limit(1)
                         .anyMatch(first -> cluster.etcd().hasChange(first, endpoint, ENDPOINT_DEADLINE) == Shared.NO);
         return differs ? Shared.NO : shared;

@@ -10,11 +10,11 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.database.OldestChanges;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -201,7 +201,7 @@ final class SimulatedMemberData {
                                 one.learner() || (losesPromotions && promotedIds.contains(one.id())),
                                 one.peerUrls().getFirst().toString()))
                         .toList())
-                .with(readOldestChanges())
+                .withOldest(readOldestChanges(), compactRevision > 0)
                 .alarmed(alarms)
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
@@ -209,10 +209,10 @@ final class SimulatedMemberData {
                 new StoredMembership.ConfState(memberIds(Member::voter), memberIds(Member::learner)), file);
     }
 
-    private OldestChanges readOldestChanges() {
+    private List<StoredChange> readOldestChanges() {
         var last = newestChange.atRevision(REVISIONS_ON_FIRST_PAGE);
         var changes = last.history().filter(change -> change.revision > 1).map(SimulatedRevision::toStoredChange);
-        return new OldestChanges(changes.toList().reversed(), compactRevision > 0);
+        return changes.toList().reversed();
     }
 
     private Set<MemberId> memberIds(Predicate<Member> role) {

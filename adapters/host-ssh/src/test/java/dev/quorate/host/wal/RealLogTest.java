@@ -98,19 +98,19 @@ public final class RealLogTest {
                 member.put("key " + number, new byte[100]);
             }
             member.stop();
-            var whole = read(1).database().orElseThrow().oldest();
-            assertThat(whole.changes()).startsWith(new StoredChange(first, 2, 2));
-            assertThat(whole.contradicts(Map.of(first, 2L))).isFalse();
-            assertThat(whole.contradicts(Map.of(first, 3L))).isTrue();
+            var whole = read(1).database().orElseThrow();
+            assertThat(whole.oldest()).startsWith(new StoredChange(first, 2, 2));
+            assertThat(whole.contradicts(Map.of(first, 2L), List.of())).isFalse();
+            assertThat(whole.contradicts(Map.of(first, 3L), List.of())).isTrue();
 
             member.start();
             member.put("key 0", new byte[1]);
             member.compact(member.status().revision());
             member.stop();
-            var compacted = read(1).database().orElseThrow().oldest();
-            assertThat(compacted.isCompacted()).isTrue();
-            assertThat(compacted.contradicts(Map.of(first, 2L))).isFalse();
-            assertThat(compacted.contradicts(Map.of(first, 2L), whole)).isFalse();
+            var compacted = read(1).database().orElseThrow();
+            assertThat(compacted.compacted()).isTrue();
+
+            assertThat(compacted.contradicts(Map.of(first, 2L), List.of(whole))).isFalse();
         }
     }
 

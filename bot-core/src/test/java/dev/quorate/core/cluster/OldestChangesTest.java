@@ -1,8 +1,7 @@
-package dev.quorate.core.database;
+package dev.quorate.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.StoredChange;
 import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,22 +1,15 @@
-package dev.quorate.core.database;
+package dev.quorate.core.cluster;
 
-import dev.quorate.core.cluster.StoredChange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
 /// The first changes in a database file, in their order. Where two clusters have had the same ids and the same Raft
 /// term, Raft puts the entries of one on top of the other's data. Such copies end alike, and differ only here.
-public record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
-
-    public static final OldestChanges NONE = new OldestChanges(List.of(), false);
-
-    public OldestChanges {
-        changes = List.copyOf(changes);
-    }
+record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
 
     /// Whether the file is certainly not of a history in which these keys were created at these revisions.
-    public boolean contradicts(Map<String, Long> creations) {
+    boolean contradicts(Map<String, Long> creations) {
         return !isCompacted
                 && creations.entrySet().stream()
                         .filter(known -> known.getValue() <= lastRevision())
@@ -25,7 +18,7 @@ public record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
 
     /// Whether the other file shows one of these creations at a revision at which this one has only other keys.
     /// That is certain after compactions too, because they only take changes away.
-    public boolean contradicts(Map<String, Long> creations, OldestChanges other) {
+    boolean contradicts(Map<String, Long> creations, OldestChanges other) {
         return creations.entrySet().stream().anyMatch(known -> {
             var own = keysAt(known.getValue());
             var theirs = other.keysAt(known.getValue());
@@ -34,7 +27,7 @@ public record OldestChanges(List<StoredChange> changes, boolean isCompacted) {
     }
 
     /// The last revision of which the list has all that the file has. A transaction may go on after the list.
-    public long lastRevision() {
+    private long lastRevision() {
         return changes.isEmpty() ? 0 : changes.getLast().revision() - 1;
     }
 
