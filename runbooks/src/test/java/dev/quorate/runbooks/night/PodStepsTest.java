@@ -162,7 +162,8 @@ class PodStepsTest {
         "55000261, the damaged survivor is no member of the empty cluster",
         "55000311, a compaction hides whether the cluster has the last write of a damaged pod",
         "57000070, a rollout is stuck while the node with the last writes is away",
-        "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs"
+        "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs",
+        "58000046, the database of the survivor is damaged after its backup"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

@@ -3,11 +3,14 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The move of a member's data by hand, on a host or in a held pod.
@@ -48,6 +51,23 @@ public final class DataMove {
     static boolean isReplacedDuringHold(ObservedHost host) {
         var name = "member." + labelOfReplaced(host.address(), host.seen());
         return host.view().pod().filter(pod -> pod.template().isHeld()).isPresent()
-                && host.data().filter(data -> data.entries().contains(name)).isPresent();
+                && (host.data().filter(data -> data.entries().contains(name)).isPresent() || hasBetterBackup(host));
+    }
+
+    /// The abort of a failed lone start has put the backup in its place. Only the data of that start is unreadable,
+    /// so the damage came after the backup. The container and that directory have the time of their plan.
+    private static boolean hasBetterBackup(ObservedHost host) {
+        var failed = host.view().pod().flatMap(pod -> pod.repair().findFailedJoin());
+        return failed.isPresent()
+                && host.seen().database(host.address()).isPresent()
+                && host.seen().aside().stream()
+                        .filter(copy -> copy.host().equals(host.address()) && copy.revision() == 0)
+                        .anyMatch(copy ->
+                                copy.path().toLowerCase(Locale.ROOT).endsWith(stampOf(failed.get()) + KeptCopies.LONE));
+    }
+
+    /// A retry appends its number.
+    private static String stampOf(PodRepairFacts.Ephemeral join) {
+        return join.name().substring(PodRepairFacts.JOIN_PREFIX.length()).split("-", 2)[0];
     }
 }
