@@ -71,7 +71,9 @@ final class Room {
     }
 
     private void record(Line line) {
+        // A helper container changes nothing in etcd, so it explains no change of the leader.
         hasBotActed |= line.kind().equals("step")
+                && !line.text().contains("a helper container")
                 && (!List.of("waiting", "failed").contains(line.state())
                         || line.text().contains("runs again"));
         if (++heard > MOST_LINES) {
