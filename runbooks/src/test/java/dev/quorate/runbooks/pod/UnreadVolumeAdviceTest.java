@@ -269,6 +269,20 @@ class UnreadVolumeAdviceTest {
         assertThat(bot.pods.areAllReady()).isTrue();
     }
 
+    @Test
+    void a_new_bot_does_not_replace_a_survivor_that_ends_like_the_empty_cluster() throws InterruptedException {
+        foundEmptyCluster();
+        IntStream.range(0, 20).forEach(_ -> bot.cluster.write());
+        bot.pods.kill(2);
+        bot.waitAWhile();
+        bot.cluster.write();
+        bot.pods.hold(0);
+        bot.waitAWhile();
+
+        assertThat(run("replace member etcd-0")).contains("a different write", RECOVER);
+        assertThat(bot.kinds()).doesNotContain("RemoveMember", "SetAside");
+    }
+
     private void abort() throws InterruptedException {
         var told = bot.told();
         bot.says("alice", "abort");
