@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
 /// - `continuity`: whether it still serves the history that the bot has seen
 /// - `oldestKeys`: the first keys of that history, in hex, each with the revision that created it
+/// - `stops`: the hosts of the members that `stop member` has stopped, and no later plan has started or emptied
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -30,7 +31,8 @@ public record Lineage(
         Map<String, ClusterId> setAside,
         RecordedSnapshotUses snapshots,
         Continuity continuity,
-        Map<String, Long> oldestKeys) {
+        Map<String, Long> oldestKeys,
+        Map<Address, PlannedStop> stops) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -44,6 +46,7 @@ public record Lineage(
         heldDown = Set.copyOf(heldDown);
         setAside = Map.copyOf(setAside);
         oldestKeys = Map.copyOf(oldestKeys);
+        stops = Map.copyOf(stops);
     }
 
     public Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
@@ -77,15 +80,19 @@ public record Lineage(
             Map<String, ClusterId> setAside,
             RecordedSnapshotUses snapshots,
             Continuity continuity) {
-        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of());
+        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of(), Map.of());
     }
 
     public Lineage withOldestKeys(Map<String, Long> known) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops);
+    }
+
+    public Lineage withStops(Map<Address, PlannedStop> recorded) {
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded);
     }
 
     public Lineage with(Continuity found) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -134,7 +141,8 @@ public record Lineage(
                 setAside,
                 snapshots,
                 continuity,
-                oldestKeys);
+                oldestKeys,
+                stops);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
@@ -148,7 +156,8 @@ public record Lineage(
                 setAside,
                 snapshots,
                 continuity,
-                oldestKeys);
+                oldestKeys,
+                stops);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.port.Inventory;
@@ -46,9 +47,12 @@ public final class LineageReader {
         var found = new ArrayList<PastRun>();
         for (var run : audit.runs(cluster)) {
             try {
-                Optional.of(readRun(run)).filter(PastRun::hasClusterId).ifPresent(found::add);
+                var past = readRun(run);
+                if (past.hasClusterId() || !past.stops().begun().isEmpty()) {
+                    found.add(past);
+                }
             } catch (AuditRecord.StoreException e) {
-                if (found.isEmpty()) {
+                if (found.stream().noneMatch(PastRun::hasClusterId)) {
                     throw e;
                 }
                 LOG.warn("run {} cannot be read, so its cluster id and revision do not count", run, e);
@@ -68,9 +72,9 @@ public final class LineageReader {
     /// `returned` is when lost data came back without a run.
     static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned, Optional<Instant> returned) {
         var builder = new LineageBuilder();
-        runs.forEach(builder::add);
+        runs.stream().filter(PastRun::hasClusterId).forEach(builder::add);
         pinned.ifPresent(builder::switchIdFamily);
-        return new Lineage(
+        var lineage = new Lineage(
                 builder.idHistory,
                 builder.currentFamily,
                 builder.highestRevision,
@@ -82,6 +86,16 @@ public final class LineageReader {
                         builder.lossAccepted,
                         Stream.concat(builder.settled.stream(), returned.stream())
                                 .max(Instant::compareTo)));
+        return lineage.withStops(findStops(runs));
+    }
+
+    private static Map<Address, PlannedStop> findStops(List<PastRun> runs) {
+        var stops = new HashMap<Address, PlannedStop>();
+        for (var run : runs) {
+            stops.keySet().removeAll(run.stops().ended());
+            stops.putAll(run.stops().begun());
+        }
+        return stops;
     }
 
     private static final class LineageBuilder {

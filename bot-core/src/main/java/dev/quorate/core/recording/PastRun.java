@@ -6,8 +6,10 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -23,7 +25,9 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,7 +60,12 @@ record PastRun(
         boolean replaces,
         Instant at,
         String name,
-        Outcome outcome) {
+        Outcome outcome,
+        Stops stops) {
+
+    /// `begun` are the hosts that it keeps stopped on request. On the `ended` ones, it has tried to start etcd or to
+    /// set its data aside.
+    record Stops(Map<Address, PlannedStop> begun, Set<Address> ended) {}
     enum Kind {
         ORDINARY,
         RECOVERY,
@@ -107,7 +116,23 @@ record PastRun(
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at(),
                 entries.getFirst().run().value(),
-                findOutcome(plan, kind));
+                findOutcome(plan, kind),
+                findStops(run, entries.getLast().at()));
+    }
+
+    private static Stops findStops(RunProgress run, Instant at) {
+        var plan = run.plan();
+        var stop = new PlannedStop(plan.ask().asker(), at, plan.ask().reason());
+        var begun = plan.actions(Action.LockStart.class)
+                .filter(lock -> lock.reason() == StartLock.Reason.REQUESTED && run.state() == RunState.DONE)
+                .collect(Collectors.toMap(Action.LockStart::host, _ -> stop));
+        var ended = plan.steps().stream()
+                .limit(run.begun())
+                .filter(step -> step.effects().starts().isPresent()
+                        || step.action().as(Action.SetAside.class).isPresent())
+                .flatMap(step -> step.effects().host().stream())
+                .collect(Collectors.toSet());
+        return new Stops(begun, ended);
     }
 
     private static Outcome findOutcome(Plan plan, Kind kind) {

@@ -7,7 +7,7 @@ import java.util.Set;
 ///
 /// - `brief`: how long a member may be away, as for a restart
 /// - `memberDown`: how long a member may be down while the cluster can lose another
-/// - `quietHosts`: the members that `quiet member` excuses
+/// - `quietHosts`: the members that `quiet member` or `stop member` excuses
 /// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
 record CallRules(Duration brief, Duration memberDown, Set<String> quietHosts, boolean crowded) {
     CallRules {

@@ -49,6 +49,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     private final IncidentNotifier incidentNotifier;
     private final FaultEscalator faultEscalator;
     private final HostWatch hosts;
+    private final PlannedStopWatch stops;
     private final AtomicBoolean hasNewAlert = new AtomicBoolean();
     private final AtomicBoolean isSuspect = new AtomicBoolean();
 
@@ -84,6 +85,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         incidentNotifier = new IncidentNotifier(
                 name().value(), name().value(), inventory.rooms(), onCall, inventory.podNames(), sharedParts);
         hosts = new HostWatch(cluster, sharedParts, incidentNotifier, phase);
+        stops = new PlannedStopWatch(name(), sharedParts.quiets(), around.store());
         faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.pollInterval());
     }
 
@@ -139,6 +141,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         var took = clock.elapsed().minus(elapsed);
         background.beginRound();
         poll = Optional.of(now);
+        stops.updateQuietPeriods(now);
         quietUntil = sharedParts.quiets().quietUntil(name());
 
         quietMembers = sharedParts.quiets().quietMembers(name());

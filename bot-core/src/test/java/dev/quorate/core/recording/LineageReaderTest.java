@@ -13,7 +13,9 @@ import dev.quorate.core.planning.ClusterIdGuard;
 import dev.quorate.core.recording.PastRun.Kind;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Which ids belong to a cluster, and which of them came later.
@@ -22,6 +24,7 @@ final class LineageReaderTest {
     private static final ClusterId RESTORED = new ClusterId(0xb);
     private static final ClusterId BY_HAND = new ClusterId(0xc);
     private static final List<Address> HOSTS = List.of(Scene.address(1));
+    private static final PastRun.Stops NO_STOPS = new PastRun.Stops(Map.of(), Set.of());
 
     private static PastRun done(Kind kind, ClusterId id) {
         return new PastRun(
@@ -39,7 +42,8 @@ final class LineageReaderTest {
                 false,
                 Scene.AT,
                 "run",
-                new PastRun.Keeps());
+                new PastRun.Keeps(),
+                NO_STOPS);
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
@@ -81,7 +85,8 @@ final class LineageReaderTest {
                 false,
                 Scene.AT,
                 "run",
-                new PastRun.Keeps());
+                new PastRun.Keeps(),
+                NO_STOPS);
 
         var lineage = of(Optional.empty(), cut);
 
@@ -111,7 +116,8 @@ final class LineageReaderTest {
                 false,
                 Scene.AT,
                 "run",
-                new PastRun.Keeps());
+                new PastRun.Keeps(),
+                NO_STOPS);
 
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST), restore);
 

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartLock;
@@ -133,6 +135,9 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         var remarks = new Remarks.Builder();
         describeEffect(remarks);
         remarks.add("Its data stays in " + place.dataDirectory() + ".");
+        if (lockReason() == StartLock.Reason.REQUESTED) {
+            remarks.add(describeQuiet());
+        }
         return new Plan(
                 "stop member " + host + " in " + ask.cluster(),
                 ask,
@@ -144,6 +149,12 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                 List.of(place.focus()),
                 remarks.build(),
                 steps);
+    }
+
+    private String describeQuiet() {
+        return "I call nobody about " + host + " for " + Amounts.inWords(PlannedStop.QUIET_TIME)
+                + " after the stop, or until it is started or replaced. I still call for another member, a lost quorum"
+                + " and lost data. If you need longer, say `quiet member " + host + " 8h on " + ask.cluster() + "`.";
     }
 
     private StartLock.Reason lockReason() {

@@ -63,7 +63,8 @@ final class StopMemberTest {
 
         assertThat(bot.kinds()).startsWith("MoveLeader StopMember LockStart UnmaskAndReload");
         assertThat(unitOn(leader).running()).isFalse();
-        assertThat(bot.answer("alice", "diagnose")).contains("a plan has locked its start", "start member " + host);
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains("because alice asked for that", "start member " + host);
         assertThat(bot.refusal("alice", "stop member " + host)).contains("stopped already");
 
         carryOut("start member " + host);

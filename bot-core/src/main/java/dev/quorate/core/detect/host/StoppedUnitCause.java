@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -138,7 +139,7 @@ public final class StoppedUnitCause implements HostCause {
         var log = host.lastStart();
         var at = host.address();
         if (unit.isStartLocked()) {
-            return Optional.of(START_LOCKED.on(at, "etcd on " + at + " is stopped, and a plan has locked its start."));
+            return Optional.of(lockedFinding(host));
         }
         if (host.isStopped()) {
             var stop = findStopLines(host);
@@ -167,6 +168,21 @@ public final class StoppedUnitCause implements HostCause {
         var summary = "etcd on " + at + " exited because of a problem that has since been fixed, and systemd "
                 + (unit.stopped() ? "does not restart it." : "has not restarted it yet.");
         return isFixed ? Optional.of(NOT_RESTARTED.on(at, summary)) : Optional.empty();
+    }
+
+    private static Finding lockedFinding(ObservedHost host) {
+        var at = host.address();
+        var stop = host.seen().lineage().stops().get(at);
+        if (stop == null) {
+            return START_LOCKED.on(at, "etcd on " + at + " is stopped, and a plan has locked its start.");
+        }
+        var summary = "etcd on " + at + " is stopped and locked, because " + stop.asker() + " asked for that. It was"
+                + " stopped at " + Utc.day(stop.at()) + ".";
+        // As evidence, the reason is shown without markup. It must stay one line, and inside its quotation marks.
+        var reason = stop.reason()
+                .map(typed -> typed.replaceAll("\\s+", " ").replaceAll("[`\"]", "'"))
+                .map(words -> Clue.read(stop.at(), stop.asker() + ": \"" + words + "\""));
+        return START_LOCKED.on(at, summary).shownBy(reason.stream().toList());
     }
 
     /// Of a pod, these are the lines about kubelet.
