@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 
 /// What Kubernetes says about the StatefulSet of a cluster.
@@ -31,7 +32,7 @@ public record StatefulSetFacts(
 
     /// Returns the command that runs kubectl in its namespace.
     public String kubectl(String arguments) {
-        var quoted = context.map(one -> one.matches("[\\w.:/@-]+") ? one : "'" + one.replace("'", "'\\''") + "'");
+        var quoted = context.map(ShellWords::quote);
         return "kubectl " + quoted.map(one -> "--context " + one + " ").orElse("") + "-n " + name.namespace() + " "
                 + arguments;
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ final class CertificateCommands {
                 Stream.of(variables.entrySet().stream()
                                 .map(one -> one.getKey() + "=" + one.getValue() + " ")
                                 .collect(Collectors.joining("", "env ", ""))
-                        + "sh -c " + shellQuote(shellQuote(command)));
+                        + "sh -c " + ShellWords.quoteAlways(ShellWords.quoteAlways(command)));
             case Action.DiscardCertificates(_, var files, _) ->
                 files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED_SUFFIX);
             case Action.InstallCertificates(_, var files, _, _) ->
@@ -44,9 +45,5 @@ final class CertificateCommands {
         files.forEach(file -> lines.add("mv " + work + file.replace(folder, "") + " " + file + TlsFiles.STAGED_SUFFIX));
         lines.add("rm -r " + work);
         return lines.stream();
-    }
-
-    private static String shellQuote(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ record PodCommands(PodTarget pod, Optional<String> walDirectory, boolean usesFun
                                 "cd " + data + "; cat >" + name + "; sync; echo \"" + sha256 + "  " + name
                                         + "\" | sha256sum -c",
                                 " -i")
-                        + " <" + (usesFunctions ? "\"$q_file\"" : quote(file)));
+                        + " <" + (usesFunctions ? "\"$q_file\"" : ShellWords.quoteAlways(file)));
             case Action.RestoreData restore -> moveIntoPlace(restore);
             case Action.OnHost _ -> List.of();
         };
@@ -106,7 +107,7 @@ record PodCommands(PodTarget pod, Optional<String> walDirectory, boolean usesFun
                 ".image = " + toJson(image) + edits.stream().map(" | "::concat).collect(Collectors.joining());
         return List.of(
                 usesFunctions
-                        ? "q_beside " + pod.name() + " " + name + " " + quote(filter)
+                        ? "q_beside " + pod.name() + " " + name + " " + ShellWords.quoteAlways(filter)
                         : "# add the ephemeral container " + name + " to " + pod.name() + ": like " + pod.container()
                                 + ", with " + filter);
     }
@@ -117,8 +118,9 @@ record PodCommands(PodTarget pod, Optional<String> walDirectory, boolean usesFun
 
     String inHelper(String script, String flags) {
         return usesFunctions
-                ? "q_sh " + pod.name() + " " + quote(script) + flags
-                : kubectl("exec " + pod.name() + " -c " + pod.helper() + flags + " -- sh -ec " + quote(script));
+                ? "q_sh " + pod.name() + " " + ShellWords.quoteAlways(script) + flags
+                : kubectl("exec " + pod.name() + " -c " + pod.helper() + flags + " -- sh -ec "
+                        + ShellWords.quoteAlways(script));
     }
 
     private String kubectl(String arguments) {
@@ -127,9 +129,5 @@ record PodCommands(PodTarget pod, Optional<String> walDirectory, boolean usesFun
 
     private static String toJson(String text) {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
-    }
-
-    private static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

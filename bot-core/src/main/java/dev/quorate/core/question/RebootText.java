@@ -21,6 +21,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -216,7 +217,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
             }
             case RebootReason.NotEnabled(var unit) ->
                 List.of(new Cure.ByHand(
-                        "On " + host() + ", enable the unit.", "systemctl enable " + Formats.quoteForShell(unit)));
+                        "On " + host() + ", enable the unit.", "systemctl enable " + ShellWords.quote(unit)));
             case RebootReason.Mount _ -> List.of(new Cure.ByHand("Move the data to a disk first."));
             case RebootReason.UnsafeStart _ -> List.of(diagnoseHost);
             case RebootReason.NotInspected _, RebootReason.StartUnchecked _ ->

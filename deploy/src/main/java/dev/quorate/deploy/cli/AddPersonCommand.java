@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.check.PolicyCheck;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -83,7 +84,7 @@ record AddPersonCommand(Path config, NewPerson person, CommandOutput streams) im
         var socket = config.equals(Usage.DEFAULT_CONFIG) ? "" : " --socket " + Usage.quotePath(console.socket());
         return List.of(
                 "Allow " + login + " to use the console:",
-                "  sudo usermod -aG " + Usage.quoteWord(readGroup(console.socket())) + " " + Usage.quoteWord(login),
+                "  sudo usermod -aG " + ShellWords.quote(readGroup(console.socket())) + " " + ShellWords.quote(login),
                 "After the next login, " + login + " talks to the bot with:",
                 "  quorate chat" + socket);
     }

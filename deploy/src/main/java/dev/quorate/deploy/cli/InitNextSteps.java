@@ -2,6 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.setup.SetupWizard;
 import java.io.IOException;
@@ -69,7 +70,7 @@ record InitNextSteps(Path config) {
                         .orElse("")
                 + kubeconfig
                         .context()
-                        .map(context -> " --context " + Usage.quoteWord(context))
+                        .map(context -> " --context " + ShellWords.quote(context))
                         .orElse("");
         return List.of(
                 "  - repairs a pod after an approval if its rights allow that, and prints kubectl commands otherwise",

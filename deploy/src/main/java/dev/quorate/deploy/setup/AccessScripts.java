@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ record AccessScripts(
     private record Grant(String role, SshRoute route, Set<String> destinations) {}
 
     String renderGrant() throws IOException {
-        return render(GRANT, grant -> grant.role() + " " + OpenSsh.quote(String.join(",", grant.destinations())));
+        return render(GRANT, grant -> grant.role() + " " + ShellWords.quote(String.join(",", grant.destinations())));
     }
 
     String renderRevoke() throws IOException {
@@ -93,7 +94,7 @@ record AccessScripts(
         var destination = "ssh://" + login.user().replace("@", "%40") + "@" + name + ":" + login.port();
         return Stream.of(Stream.of("-oProxyCommand=none").filter(_ -> isDetour), options, Stream.of(destination))
                 .flatMap(words -> words)
-                .map(OpenSsh::quote)
+                .map(ShellWords::quote)
                 .collect(Collectors.joining(" "));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.setup;
 
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.config.KubernetesSettings;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,10 +47,10 @@ record KubeconfigScript(KubernetesSettings settings, Path target, Optional<Strin
             echo "  kubeconfig: $file"
             """.formatted(
                         RoleManifest.FILE,
-                        OpenSsh.quote(target.toString()),
+                        ShellWords.quote(target.toString()),
                         renderOptions(),
                         settings.set().namespace(),
-                        owner.map(user -> "chown " + OpenSsh.quote(user) + " \"$file\"\n")
+                        owner.map(user -> "chown " + ShellWords.quote(user) + " \"$file\"\n")
                                 .orElse(""));
     }
 
@@ -57,11 +58,11 @@ record KubeconfigScript(KubernetesSettings settings, Path target, Optional<Strin
         var kubeconfig = settings.kubeconfig();
         return kubeconfig
                         .file()
-                        .map(file -> " --kubeconfig " + OpenSsh.quote(file.toString()))
+                        .map(file -> " --kubeconfig " + ShellWords.quote(file.toString()))
                         .orElse("")
                 + kubeconfig
                         .context()
-                        .map(context -> " --context " + OpenSsh.quote(context))
+                        .map(context -> " --context " + ShellWords.quote(context))
                         .orElse("");
     }
 }

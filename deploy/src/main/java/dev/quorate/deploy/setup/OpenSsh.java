@@ -2,6 +2,7 @@ package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.settings.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -89,13 +90,9 @@ record OpenSsh(Map<String, String> environment) {
         return "-oProxyCommand="
                 + to.jump()
                         .map(jump -> forwardCommand(ssh, jump, to.hostAndPort()).stream()
-                                .map(word -> quote(word).replace("%", "%%"))
+                                .map(word -> ShellWords.quote(word).replace("%", "%%"))
                                 .collect(Collectors.joining(" ")))
                         .orElse("none");
-    }
-
-    static String quote(String word) {
-        return word.matches("[\\w@=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Most people write `Host etcd1` with a `HostName`, which `ssh` does not find by the address. It names its files.

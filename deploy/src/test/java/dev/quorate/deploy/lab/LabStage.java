@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.runbooks.night.Cluster;
 import dev.quorate.runbooks.night.Fault;
 import dev.quorate.runbooks.night.Line;
@@ -225,8 +226,7 @@ final class LabStage implements Stage {
         note("* on " + host + ": " + line);
         change(
                 true,
-                () -> Lab.on(host, "sudo sh -c '" + line.replace("'", "'\\''") + "'")
-                        .requireSuccess());
+                () -> Lab.on(host, "sudo sh -c " + ShellWords.quoteAlways(line)).requireSuccess());
     }
 
     /// The drop-in comes after that of the fault.

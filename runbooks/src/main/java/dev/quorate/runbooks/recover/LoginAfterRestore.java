@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 
 /// What a restore means for logins: it brings back the snapshot's users and passwords. A snapshot that locks the bot
@@ -64,7 +64,7 @@ record LoginAfterRestore(Snapshot snapshot) {
             return "If I had a different password when the snapshot was saved, put that password into my"
                     + " auth.password-file.";
         }
-        var user = Formats.quoteForShell(name);
+        var user = ShellWords.quote(name);
         var grant = "`etcdctl --user=root user grant-role " + user + " root`";
         return switch (cause) {
                     case NO_CREDENTIALS ->

@@ -1,5 +1,6 @@
 package dev.quorate.host.script;
 
+import dev.quorate.core.settings.ShellWords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -91,23 +92,23 @@ public record ScriptCommand(
         var atMost = remaining.minus(REPLY_MARGIN);
         return sudoPrefix(user) + "timeout -k 1 "
                 + formatSeconds(atMost.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : atMost)
-                + (walDirectory.isEmpty() ? "" : " env QUORATE_WAL=" + shellQuote(walDirectory)) + " sh -c "
-                + shellQuote(scriptText()) + " " + script.title() + quoteArguments();
+                + (walDirectory.isEmpty() ? "" : " env QUORATE_WAL=" + ShellWords.quoteAlways(walDirectory)) + " sh -c "
+                + ShellWords.quoteAlways(scriptText()) + " " + script.title() + quoteArguments();
     }
 
     /// Returns the line for a script that runs until its stdin ends. Its first argument is the host's time of day in
     /// nanoseconds, read before anything else. `timeout` only ends a forgotten script.
     public String toStreamingShellLine(String user, Duration atMost) {
         return "exec sh -c "
-                + shellQuote("exec " + sudoPrefix(user) + "timeout -k 1 " + formatSeconds(atMost)
+                + ShellWords.quoteAlways("exec " + sudoPrefix(user) + "timeout -k 1 " + formatSeconds(atMost)
                         + " sh -c \"$0\" follow \"$(date +%s%N)\" \"$@\"")
-                + " " + shellQuote(script.text()) + quoteArguments();
+                + " " + ShellWords.quoteAlways(script.text()) + quoteArguments();
     }
 
     /// Returns the command for a container. It reads the script from stdin, because a command is part of a URL, and
     /// proxies refuse long ones.
     public List<String> toContainerCommand() {
-        var wal = walDirectory.isEmpty() ? "" : " QUORATE_WAL=" + shellQuote(walDirectory);
+        var wal = walDirectory.isEmpty() ? "" : " QUORATE_WAL=" + ShellWords.quoteAlways(walDirectory);
         var loader = "QUORATE_IN_POD=yes" + wal + "; eval \"$(dd bs="
                 + scriptText().getBytes(StandardCharsets.UTF_8).length + " count=1 iflag=fullblock status=none)\"";
         return Stream.concat(Stream.of("sh", "-c", loader, script.title()), arguments.stream())
@@ -120,15 +121,10 @@ public record ScriptCommand(
         stdin.flush();
     }
 
-    /// Quotes a value for a shell. Inside single quotes, only the closing quote has a meaning.
-    static String shellQuote(String value) {
-        return "'" + value.replace("'", "'\\''") + "'";
-    }
-
     private String quoteArguments() {
         return Stream.concat(
                         arguments.stream(), after.stream().flatMap(observation -> observation.arguments().stream()))
-                .map(argument -> " " + shellQuote(argument))
+                .map(argument -> " " + ShellWords.quoteAlways(argument))
                 .collect(Collectors.joining());
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.host.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.reading.ScriptOutput;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class ScriptCommandTest {
                 "",
             })
     void a_quoted_value_reaches_the_program_as_it_is(String value) throws IOException {
-        assertThat(shell("printf %s " + ScriptCommand.shellQuote(value))).isEqualTo(value);
+        assertThat(shell("printf %s " + ShellWords.quoteAlways(value))).isEqualTo(value);
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -117,7 +118,7 @@ public final class BotLoginDetector implements Detector {
     }
 
     private static String grantRoot(String user) {
-        return "etcdctl --user=root user grant-role " + Formats.quoteForShell(user) + " root";
+        return "etcdctl --user=root user grant-role " + ShellWords.quote(user) + " root";
     }
 
     /// A password that was right before a restore may be wrong after it.

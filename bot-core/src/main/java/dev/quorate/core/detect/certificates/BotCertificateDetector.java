@@ -16,6 +16,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -124,7 +125,7 @@ public final class BotCertificateDetector implements Detector {
         return new Cure.ByHand(
                 "On my machine, check that the file exists, is in PEM format without a passphrase, and"
                         + " can be read by my user.",
-                "namei -l " + Formats.quoteForShell(path));
+                "namei -l " + ShellWords.quote(path));
     }
 
     private static Optional<Finding> checkValidityPeriod(Credentials own, ClusterState seen) {

@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 
 /// The commands with which a person gets the bot a new client certificate. Each key stays where it is.
@@ -18,8 +18,8 @@ public final class BotCertificateRenewal {
 
     public static Cure advise(Credentials.Identity own, ClusterState seen) {
         var file = own.certificate().path();
-        var path = Formats.quoteForShell(file);
-        var request = "openssl x509 -x509toreq -in " + path + " -signkey " + Formats.quoteForShell(own.keyPath());
+        var path = ShellWords.quote(file);
+        var request = "openssl x509 -x509toreq -in " + path + " -signkey " + ShellWords.quote(own.keyPath());
         var signing = seen.hosts().stream()
                 .flatMap(host -> signCommand(host, seen).stream())
                 .findFirst();

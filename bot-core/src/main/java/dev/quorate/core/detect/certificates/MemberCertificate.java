@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.settings.ShellWords;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -133,7 +133,7 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
     List<String> inspectCommand() {
         return isFile
                 ? List.of("openssl x509 -noout -issuer -dates -ext subjectAltName,extendedKeyUsage -in "
-                        + Formats.quoteForShell(name))
+                        + ShellWords.quote(name))
                 : List.of();
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -125,17 +126,17 @@ public record DiskUsage(ObservedHost host, HostExam.FileSystem disk) {
                 "On " + host.address() + ", see what lies beside the database. etcd keeps as many *.snap and"
                         + " *.snap.db files as max-snapshots says, and all if that is 0. A db.tmp.* is from a"
                         + " defragmentation, and the next start deletes it. Never delete db or the newest *.snap.",
-                "ls -lhS " + Formats.quoteForShell(directory)));
+                "ls -lhS " + ShellWords.quote(directory)));
     }
 
     /// It may be what an `abort` needs, or hold writes that no member has.
     private List<Cure> adviseOnSetAside() {
         var paths = Stream.concat(
-                        host.data().map(data -> Formats.quoteForShell(data.path() + "/member") + "?*").stream(),
+                        host.data().map(data -> ShellWords.quote(data.path() + "/member") + "?*").stream(),
                         host
                                 .unit()
                                 .flatMap(HostView.UnitFacts::walDirectory)
-                                .map(wal -> Formats.quoteForShell(wal) + ".*")
+                                .map(wal -> ShellWords.quote(wal) + ".*")
                                 .stream())
                 .collect(Collectors.joining(" "));
         return List.of(

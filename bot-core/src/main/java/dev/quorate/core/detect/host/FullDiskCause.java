@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.detect.data.DamagedDataCause;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -13,6 +12,7 @@ import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -123,7 +123,7 @@ public final class FullDiskCause implements HostCause {
 
     static String usageCommand(HostExam.FileSystem disk) {
 
-        return "du -x " + (isShortOfInodes(disk) ? "--inodes" : "-ah") + " " + Formats.quoteForShell(disk.mountPoint())
+        return "du -x " + (isShortOfInodes(disk) ? "--inodes" : "-ah") + " " + ShellWords.quote(disk.mountPoint())
                 + " | sort -rh | head -20";
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,7 @@ public final class NextBootDetector implements Detector {
                         .curedBy(new Cure.ByHand(
                                 "On " + at + ", enable the unit, unless a cluster manager such as Pacemaker starts it."
                                         + " That restarts nothing.",
-                                "systemctl enable " + Formats.quoteForShell(unit.name()))));
+                                "systemctl enable " + ShellWords.quote(unit.name()))));
     }
 
     private static Optional<Finding> detectDataInMemory(ObservedHost host) {
@@ -149,7 +150,7 @@ public final class NextBootDetector implements Detector {
                                 "On " + at + ", add " + Formats.sanitizeName(disk.mountPoint())
                                         + " to /etc/fstab. The first command shows what is mounted, and the second"
                                         + " checks the file.",
-                                "findmnt -o UUID,SOURCE,TARGET,FSTYPE " + Formats.quoteForShell(disk.mountPoint()),
+                                "findmnt -o UUID,SOURCE,TARGET,FSTYPE " + ShellWords.quote(disk.mountPoint()),
                                 "findmnt --verify")));
     }
 }

@@ -2,13 +2,13 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,14 +49,14 @@ public final class RefusedDataDirCause implements HostCause {
                             BAD_DIRECTORY_MODE,
                             "this version requires mode 700 on " + path,
                             "set that mode on the directory",
-                            "chmod 700 " + Formats.quoteForShell(path))
+                            "chmod 700 " + ShellWords.quote(path))
                     .or(() -> errors.findHostFault(
                             PROXY_DIR_LINE,
                             MEMBER_AND_PROXY,
                             path + " holds both a member's and a proxy's directory",
                             "rename the directory " + extra + ", which holds no write-ahead log",
-                            "mv -nT " + Formats.quoteForShell(path + "/" + extra) + " "
-                                    + Formats.quoteForShell(path + "/unused-" + extra)));
+                            "mv -nT " + ShellWords.quote(path + "/" + extra) + " "
+                                    + ShellWords.quote(path + "/unused-" + extra)));
         });
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -14,6 +13,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +60,7 @@ public final class UnwritableDiskCause implements HostCause {
     private static Finding readOnlyFinding(ObservedHost host, HostExam.FileSystem disk) {
         var errors = findKernelErrors(host);
         var cures = new HostCures(host);
-        var remount = "mount -o remount,rw " + Formats.quoteForShell(disk.mountPoint());
+        var remount = "mount -o remount,rw " + ShellWords.quote(disk.mountPoint());
         var repair = errors.isEmpty()
                 ? cures.repairByHand("make the disk writable again, unless dmesg shows disk errors", remount)
                 : cures.repairByHand(FSCK_ADVICE, "dmesg --level=err,crit");

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -17,6 +16,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +107,7 @@ public final class CpuStarvationDetector implements Detector {
             when own.unitContainer().isEmpty() ->
                 new Cure.ByHand(
                         "Remove the limit on " + member.host() + ". That needs no restart.",
-                        "systemctl set-property " + Formats.quoteForShell(own.name()) + " CPUQuota=");
+                        "systemctl set-property " + ShellWords.quote(own.name()) + " CPUQuota=");
             case StaticPod _ ->
                 new Cure.ByHand("Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
                         + ". That restarts etcd, so do it while the other members are healthy.");

@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,11 +123,11 @@ final class KubectlScript {
             template.setting("ETCD_TRUSTED_CA_FILE")
                     .or(() -> template.setting("ETCD_PEER_TRUSTED_CA_FILE"))
                     .or(() -> template.setting("ETCD_CERT_FILE"))
-                    .ifPresent(file -> flags.put("cacert", Formats.quoteForShell(file)));
-            template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", Formats.quoteForShell(file)));
-            template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", Formats.quoteForShell(file)));
+                    .ifPresent(file -> flags.put("cacert", ShellWords.quote(file)));
+            template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", ShellWords.quote(file)));
+            template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", ShellWords.quote(file)));
         }
-        findUser(via).map(Formats::quoteForShell).ifPresent(user -> flags.put("user", user + ":\"$password\""));
+        findUser(via).map(ShellWords::quote).ifPresent(user -> flags.put("user", user + ":\"$password\""));
         var words = flags.entrySet().stream()
                 .filter(flag -> !template.environment()
                         .containsKey("ETCDCTL_" + flag.getKey().toUpperCase(Locale.ROOT)))
@@ -139,7 +139,7 @@ final class KubectlScript {
 
     KubectlScript askPassword(ObservedPod via) {
         findUser(via)
-                .map(Formats::quoteForShell)
+                .map(ShellWords::quote)
                 .ifPresent(
                         user -> add("printf 'Password of the etcd user %s: ' " + user + "; read -rs password; echo"));
         return this;

@@ -4,13 +4,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.PodTarget;
+import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 
 /// A plan for pods as commands that a person pastes. Each step becomes its action, and the wait or the comparison that
@@ -35,7 +35,7 @@ final class PlanScript {
     /// Call it once. `snapshot` is the file that the plan sends, if any.
     KubectlScript write(Optional<Snapshot> snapshot) {
         snapshot.ifPresent(file -> script.add(
-                "q_file=" + Formats.quoteForShell(file.path()),
+                "q_file=" + ShellWords.quote(file.path()),
                 "[ -r \"$q_file\" ] || q_file=./${q_file##*/}",
                 "[ -r \"$q_file\" ] || { echo \"Copy $q_file from the machine of the bot to here.\"; exit 1; }"));
         defineFunctions();
@@ -96,7 +96,7 @@ final class PlanScript {
             case Action.AddLearner(var url) ->
                 script.add(
                         "q_retry q_etcdctl member add " + podAt(url.address()).memberName() + " --learner --peer-urls="
-                                + Formats.quoteForShell(url.toString()));
+                                + ShellWords.quote(url.toString()));
             // etcd refuses until the learner has caught up.
             case Action.Promote _ -> script.add("q_retry q_etcdctl member promote \"$q_id\"");
             case Action.DisarmAlarms _, Action.DisarmCorrupt _, Action.DisarmNoSpace _ ->

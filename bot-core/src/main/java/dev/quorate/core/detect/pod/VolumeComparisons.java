@@ -5,13 +5,13 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.VolumeCheck;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 
 /// The checks of a rebuild that read volumes, as lines of its [PlanScript]. etcd's tools show the revision of a
@@ -61,8 +61,8 @@ record VolumeComparisons(Plan plan, ClusterState seen, KubectlScript script) {
 
     private void compare(Data givenUp, Data kept) {
         script.addOnce(COMPARE)
-                .addOnce("q_compare " + Formats.quoteForShell(givenUp.name()) + " " + givenUp.revision() + " "
-                        + Formats.quoteForShell(kept.name()) + " " + kept.revision());
+                .addOnce("q_compare " + ShellWords.quote(givenUp.name()) + " " + givenUp.revision() + " "
+                        + ShellWords.quote(kept.name()) + " " + kept.revision());
     }
 
     /// The pod must be held, because a running etcd locks its database. An empty volume has the revision 0.

@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -20,6 +19,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -239,7 +239,6 @@ public final class RestartRiskDetector implements Detector {
         return Optional.of(restartRiskFinding(LACKS_DATA, host, why)
                 .curedBy(new Cure.ByHand(
                         "On " + host.address() + ", change their owner back to " + host.etcdUser() + ".",
-                        "chown -hR " + Formats.quoteForShell(host.etcdUser()) + ": "
-                                + Formats.quoteForShell(data.path()))));
+                        "chown -hR " + ShellWords.quote(host.etcdUser()) + ": " + ShellWords.quote(data.path()))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli.io;
 
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.setup.SetupWizard;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,10 +105,6 @@ public record Usage(
 
     /// Returns the path as one word for a shell.
     public static String quotePath(Path path) {
-        return quoteWord(path.toString());
-    }
-
-    public static String quoteWord(String name) {
-        return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
+        return ShellWords.quote(path.toString());
     }
 }
