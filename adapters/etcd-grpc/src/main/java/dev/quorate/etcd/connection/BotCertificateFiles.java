@@ -2,24 +2,17 @@ package dev.quorate.etcd.connection;
 
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.network.PrivateKeys;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The bot's certificate files as they are now. `key` is there if it belongs to the client certificate.
 public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> key) {
-    private static final Pattern PRIVATE_KEY_PEM =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
-
     /// Reads the files again. Testing the key costs as much as a handshake, so a pair that was `known` to fit is not
     /// tested.
     public static BotCertificateFiles read(EtcdAccess access, Optional<BotCertificateFiles> known) {
@@ -66,15 +59,9 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
     }
 
     private static Optional<PrivateKey> readPrivateKey(EtcdAccess.ClientCertificate client, PublicKey certificateKey) {
-        try (var in = PrivateKeyFile.readAsPkcs8(client)) {
-            var block = PRIVATE_KEY_PEM.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
-            if (!block.find()) {
-                return Optional.empty();
-            }
-            var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1)));
-            return Optional.of(
-                    KeyFactory.getInstance(certificateKey.getAlgorithm()).generatePrivate(encoded));
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
+        try {
+            return Optional.of(PrivateKeys.parse(client.key().read(), certificateKey));
+        } catch (IOException | GeneralSecurityException _) {
             return Optional.empty();
         }
     }

@@ -1,12 +1,15 @@
 package dev.quorate.etcd.connection;
 
+import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.network.PrivateKeys;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.Serial;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +55,7 @@ public final class TlsContextCache {
             var context = load(client);
             cached = new CachedContext(digests, context);
             return context;
-        } catch (IOException | CertificateException | IllegalArgumentException e) {
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             var names = String.join(", ", sources.stream().map(PemSource::name).toList());
             throw new UnusableFilesException("I cannot read " + names + " as PEM certificates and a key", e);
         }
@@ -66,14 +69,18 @@ public final class TlsContextCache {
         }
     }
 
-    private SslContext load(Optional<EtcdAccess.ClientCertificate> client) throws IOException, CertificateException {
+    private SslContext load(Optional<EtcdAccess.ClientCertificate> client)
+            throws IOException, GeneralSecurityException {
         // The store exists only in memory. The default type would spend 50 ms on a password for each cluster.
         var builder = SslContextBuilder.forClient().keyStoreType("JKS");
         if (tls.isPresent()) {
             builder.trustManager(tls.get().ca().open());
         }
         if (client.isPresent()) {
-            builder.keyManager(client.get().certificate().open(), PrivateKeyFile.readAsPkcs8(client.get()));
+            var chain =
+                    CertificateChain.parse(client.get().certificate().read()).orElseThrow(CertificateException::new);
+            var key = PrivateKeys.parse(client.get().key().read(), chain.leaf().getPublicKey());
+            builder.keyManager(key, chain.all());
         }
         return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
     }
