@@ -3,7 +3,6 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
 import dev.quorate.core.cluster.HostTimes;
@@ -84,15 +83,12 @@ final class DiagnosticsScriptTest {
     @Test
     void what_decides_the_next_boot_is_read() {
         var boot = exam(
-                        "mount",
-                        "1000 no /data",
                         "kubelet-enabled",
                         "disabled",
                         "failures",
                         "103.500000 node2 etcd[7]: password=hunter2hunter2")
                 .boot();
 
-        assertThat(boot.mounts()).containsExactly(new BootFacts.Mount("/data", Instant.ofEpochSecond(1000), false));
         assertThat(boot.isKubeletDisabled()).isTrue();
         assertThat(boot.failures())
                 .singleElement()
@@ -277,7 +273,7 @@ final class DiagnosticsScriptTest {
     }
 
     /// Runs a command after the script's functions.
-    private static String run(String command) throws IOException {
+    static String run(String command) throws IOException {
         var script = HostScript.EXAMINE.text();
         var functions = script.substring(script.indexOf("say() {"), script.indexOf("now=$(date"));
         var shell = new ProcessBuilder("sh", "-c", functions + command).start();

@@ -8,7 +8,7 @@ import java.util.List;
 /// - `failures`: the last lines of the starts that failed in the first minutes of this boot, and systemd's lines
 ///   about the limits that etcd has run into in the last week. The oldest is first. A busy log has long lost these
 /// lines.
-/// - `mounts`: the file systems with etcd's data, except the root file system
+/// - `mounts`: the file systems with etcd's data and those that they need, except the root file system
 /// - `isKubeletDisabled`: true only where kubelet runs etcd, and is known not to start at boot
 public record BootFacts(List<LogLine> failures, List<Mount> mounts, boolean isKubeletDisabled) {
     public static final BootFacts UNKNOWN = new BootFacts(List.of(), List.of(), false);
@@ -18,6 +18,18 @@ public record BootFacts(List<LogLine> failures, List<Mount> mounts, boolean isKu
         mounts = List.copyOf(mounts);
     }
 
-    /// `since` is by the host's clock. `isConfigured` says that /etc/fstab or a mount unit mounts it at boot.
-    public record Mount(String mountPoint, Instant since, boolean isConfigured) {}
+    /// `since` is by the host's clock.
+    public record Mount(String mountPoint, Instant since, MountAtBoot atBoot) {
+        public Mount(String mountPoint, Instant since, boolean isConfigured) {
+            this(
+                    mountPoint,
+                    since,
+                    MountAtBoot.of(isConfigured ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY));
+        }
+
+        /// Whether a boot mounts the same disk there again.
+        public boolean isConfigured() {
+            return atBoot.outcome() == MountAtBoot.Outcome.MOUNTED;
+        }
+    }
 }

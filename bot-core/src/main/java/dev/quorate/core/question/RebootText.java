@@ -90,13 +90,8 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                                 : "");
             case RebootReason.NotEnabled(var unit) ->
                 unit + " on " + host() + " is not enabled, so a boot would not start etcd.";
-            case RebootReason.Mount(var disk, var isInMemory) ->
-                isInMemory
-                        ? "etcd's data on " + host() + " is in memory, below " + mountPoint(disk)
-                                + ". A reboot would erase it."
-                        : "etcd's data is on the mount " + mountPoint(disk)
-                                + ". I have not seen what mounts it at boot, so make sure that it is in /etc/fstab or"
-                                + " has a mount unit.";
+            case RebootReason.InMemory(var disk) ->
+                "etcd's data on " + host() + " is in memory, below " + mountPoint(disk) + ". A reboot would erase it.";
             case RebootReason.UnsafeStart(var why) ->
                 "A boot would start etcd on " + host() + ", and that is not safe. " + why;
             case RebootReason.NotInspected(var why) ->
@@ -181,6 +176,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
             case NO_UNIT -> "I found no systemd unit or static pod that runs it";
             case SEVERAL_MEMBERS -> "several members run there, and I inspect only one";
             case STARTER_UNKNOWN -> "its unit is not enabled, and I do not see what starts it at boot";
+            case DISK_UNKNOWN -> "I could not read which disk holds its data";
             case INCOMPLETE -> "I could not finish my checks there";
         };
         return ("I cannot tell what etcd would do after a boot of " + host() + ", because " + why + ". "
@@ -218,7 +214,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
             case RebootReason.NotEnabled(var unit) ->
                 List.of(new Cure.ByHand(
                         "On " + host() + ", enable the unit.", "systemctl enable " + ShellWords.quote(unit)));
-            case RebootReason.Mount _ -> List.of(new Cure.ByHand("Move the data to a disk first."));
+            case RebootReason.InMemory _ -> List.of(new Cure.ByHand("Move the data to a disk first."));
             case RebootReason.UnsafeStart _ -> List.of(diagnoseHost);
             case RebootReason.NotInspected _, RebootReason.StartUnchecked _ ->
                 List.of(new Cure.ByHand("Before you reboot " + host() + ", check yourself that etcd "

@@ -3,6 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.MountAtBoot;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.bot.HostLoginDetector;
 import dev.quorate.core.detect.bot.SshRouteDetector;
@@ -55,10 +56,16 @@ record HostCheckResult(
                 IncidentTopic.HOST_DISK,
                 listUnchecked(members, exam -> !exam.disks().isEmpty()),
                 IncidentTopic.HOST_RESTART,
-                listUnchecked(members, exam -> exam.nextStart().isPresent()),
+                listUnchecked(members, HostCheckResult::showsNextStart),
                 IncidentTopic.HOST_UNCHECKED,
                 hostsOf(members.stream().filter(member -> !member.isServing())));
         return Optional.of(new HostCheckResult(seen.at(), findings, unchecked));
+    }
+
+    private static boolean showsNextStart(HostExam exam) {
+        return exam.nextStart().isPresent()
+                && exam.boot().mounts().stream()
+                        .noneMatch(mount -> mount.atBoot().outcome() == MountAtBoot.Outcome.NOT_READ);
     }
 
     private static Stream<Finding> detect(ClusterState seen, Detector... detectors) {

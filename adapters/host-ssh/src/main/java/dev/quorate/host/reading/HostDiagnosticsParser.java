@@ -33,7 +33,6 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     private static final Pattern RESERVED_LINE = Pattern.compile("^" + NUMBER + " (/\\S*)$");
     private static final Pattern PART_LINE =
             Pattern.compile("^(DATABASE|WAL|RAFT_SNAPSHOTS|SET_ASIDE) " + NUMBER + " (/\\S*)$");
-    private static final Pattern MOUNT_LINE = Pattern.compile("^(\\d{1,11}) (yes|no) (/[\\w./@:+-]{1,300})$");
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
     private static final Pattern DATED_FILE_LINE = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
     private static final Pattern ACCESS_LINE =
@@ -61,11 +60,9 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     }
 
     private BootFacts parseBoot() {
-        var mounts = findMatches(MOUNT_LINE, "mount")
-                .map(found -> new BootFacts.Mount(
-                        found.group(3),
-                        Instant.ofEpochSecond(parseGroup(found, 1)),
-                        found.group(2).equals("yes")));
+        var mounts = report.values("mount").stream()
+                .distinct()
+                .map(place -> new BootMountParser(place, report.sectionOrEmpty("mount", place)).parse());
         return new BootFacts(
                 new HostLogParser(report, redaction).parseFailures(),
                 mounts.toList(),

@@ -124,10 +124,11 @@ largest() { # DIRECTORY MOUNT-POINT
     sort -u | add_directories | sort -rn | head -n 5 | while read -r kib file; do printf '%s %s\n' "$((kib * 1024))" "$file"; done
 }
 
+# A disk that does not answer is not touched again. Its mount is reported without facts.
 disk() { # DIRECTORY
   near=$1
   until [ -d "$near" ]; do near=${near%/*}; near=${near:-/}; done
-  space=$(briefly 1 stat -f -c '%S %b %a %c %d %f' -- "$near") || return 0
+  space=$(briefly 1 stat -f -c '%S %b %a %c %d %f' -- "$near") || { say mount "$near"; return 0; }
   mount=$(briefly 1 findmnt --noheadings --raw --output TARGET,SOURCE,OPTIONS --target "$near" | tail -n 1)
   [ "$mount" != "$known" ] || return 0
   known=$mount
@@ -136,7 +137,8 @@ disk() { # DIRECTORY
   set -- $space
   say reserved "$((($6 - $3) * $1)) ${mount%% *}"
   [ $(($3 * 4)) -ge "$2" ] || say largest-on "${mount%% *}" largest "$(largest "$near" "${mount%% *}")"
-  case ${mount%% *} in /?*) mount_points="$mount_points ${mount%% *}" ;; esac
+  mount=${mount%% *}
+  mount_points="$mount_points ${mount:-$near}"
 }
 
 # The space that these files or directories take on the disk that was described last. On overlayfs, `du -x` would skip all files.
@@ -147,14 +149,104 @@ parts() { # KIND PATH...
   [ -z "$total" ] || say part "$kind $total ${known%% *}"
 }
 
-# Since when a file system is mounted, and whether a boot would mount it. systemd may not have read /etc/fstab again.
-mount_at_boot() { # MOUNT-POINT
-  shown=$(briefly 0.5 env TZ=UTC systemctl show --property=ActiveEnterTimestamp,WantedBy,RequiredBy,TriggeredBy -- "$1")
+# The first line of fstab for a mount point, which is the one that systemd takes, as NUMBER SOURCE TYPE OPTIONS. With
+# MARK #, the last such line that is commented out. findmnt knows the lines that lead there through a link.
+fstab_line() { # MOUNT-POINT MARK
+  written=$(briefly 0.5 findmnt --fstab --tab-file "$etc/fstab" --noheadings --raw --output TARGET --mountpoint "$1" | head -n 1)
+  [ ! -f "$etc/fstab" ] || awk -v place="$1" -v written="${written%/}" -v mark="$2" '
+    { commented = sub(/^[ \t]*#+/, ""); target = $2; sub(/\/+$/, "", target) }
+    commented == (mark != "") && NF > 2 && target ~ /^\// && (target == place || target == written) {
+      found = NR " " $1 " " $3 " " (NF > 3 ? $4 : "defaults")
+      if (!commented) exit
+    }
+    END { print found }' "$etc/fstab"
+}
+
+# The same for a mount unit and its drop-ins, followed by the file that has What=.
+unit_line() { # FILE NAME
+  for file in "$1" "$etc/systemd/system/$2.d"/*.conf; do [ ! -f "$file" ] || grep -Hn '^[[:space:]]*\(What\|Type\|Options\) *=' "$file"; done |
+    awk '{ split($0, at, ":"); value = $0; sub(/^[^=]*= */, "", value); sub(/[ \t]+$/, "", value) }
+      at[3] ~ /What *=/ { what = at[2] " " value; file = at[1] } at[3] ~ /Type *=/ { type = value } at[3] ~ /Options *=/ { options = value }
+      END { if (file) print what, (type ? type : "auto"), (options ? options : "defaults"), file }'
+}
+
+# What a boot would mount there, by the files on the disk: systemd may not have read them again. A unit in /etc
+# overrides fstab, and fstab overrides the unit of a package.
+boot_entry() { # MOUNT-POINT NAME
+  entry=$(fstab_line "$1" '')
+  say fstab "$entry" commented "$(fstab_line "$1" '#')"
+  for folder in "$etc/systemd/system" /usr/local/lib/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
+    for link in "$folder"/*.wants/"$2" "$folder"/*.requires/"$2"; do [ ! -L "$link" ] || say linked yes; done
+    if [ -e "$folder/$2" ] && { [ -z "$entry" ] || [ "$folder" = "$etc/systemd/system" ]; }; then
+      [ -s "$folder/$2" ] || say masked "$folder/$2"
+      entry=$(unit_line "$folder/$2" "$2")
+      say unit "$entry"
+    fi
+  done
+}
+
+# The directory of which this mount is a bind mount, if another mount shows it.
+bind_origin() { # MOUNT-POINT
+  briefly 0.5 findmnt --noheadings --raw --output TARGET,MAJ:MIN,FSROOT | awk -v place="$1" '
+    { target[NR] = $1; device[NR] = $2; root[NR] = $3; sub(/\/$/, "", target[NR]); sub(/\/$/, "", root[NR]) }
+    $1 == place { own = NR }
+    END { for (i = 1; own && i <= NR; i++) if (device[i] == device[own] && index(root[own] "/", root[i] "/") == 1) {
+      path = target[i] substr(root[own], length(root[i]) + 1)
+      if (index(path "/", place "/") != 1) { print path; exit }
+    } }'
+}
+
+# What is mounted now, and what it takes to compare that with the entry.
+mounted_now() { # MOUNT-POINT
+  mounted=$(briefly 0.5 findmnt --noheadings --raw --nofsroot --output SOURCE,FSTYPE,FSROOT,OPTIONS --mountpoint "$1" | tail -n 1)
+  device=${mounted%% *}
+  say mounted "$mounted" origin "$(bind_origin "$1")" inode "$(briefly 0.5 stat -L -c %d:%i -- "$1")"
+  case $mounted in
+    *' zfs '*) say zfs "$(briefly 0.5 zfs get -H -o value canmount,mountpoint "$device"; briefly 0.5 systemctl is-enabled zfs-mount.service)" ;;
+    *' btrfs '*) say default-subvolume "$(briefly 0.5 btrfs subvolume get-default "$1" | cut -d ' ' -f 2)" ;;
+  esac
+  case $device in /dev/*) ;; *) return 0 ;; esac
+  say device "$(briefly 0.5 readlink -m -- "$device")" id "$(briefly 0.5 find -L /dev/disk/by-id -samefile "$device" | sort | head -n 1)" \
+    devices "$(briefly 1 lsblk --noheadings --raw --output KNAME,TYPE,FSTYPE,UUID,LABEL,PARTUUID,PARTLABEL | head -n 2000)"
+  case $device in
+    /dev/loop*) say backing-file "$(cat "/sys/block/${device#/dev/}/loop/backing_file" 2>/dev/null)" ;;
+    /dev/mapper/*) ! grep -qs "^[[:space:]]*${device##*/}[[:space:]]" "$etc/crypttab" || say crypttab yes ;;
+  esac
+}
+
+# The facts that tell whether a boot would mount the same again. Sets `entry`.
+describe_mount() { # MOUNT-POINT
+  entry=''
+  say mount "$1"
+  name=$(briefly 0.5 systemd-escape --path --suffix=mount -- "$1") || return 0
+  shown=$(briefly 1 env TZ=UTC systemctl show --property=ActiveEnterTimestamp,FragmentPath,SourcePath,WantedBy,RequiredBy,TriggeredBy -- "$name")
   since=$(printf '%s\n' "$shown" | sed -n 's/^ActiveEnterTimestamp=//p')
   [ -n "$since" ] || return 0
-  case $shown in *By=[a-z]*) wanted=yes ;; *) wanted=no ;; esac
-  case $(briefly 0.5 findmnt --fstab --noheadings --output OPTIONS --mountpoint "$1") in '' | *noauto*) ;; *) wanted=yes ;; esac
-  say mount "$(date -d "$since" +%s) $wanted $1"
+  say shown "$shown"
+  for other in $(printf '%s\n' "$shown" | sed -n 's/^[A-Za-z]*By=//p' | tr ' ' '\n' | grep -v '\.target$' | head -n 8); do
+    if [ "$other" = "$unit" ]; then say needed-by enabled; else say needed-by "$(briefly 0.5 systemctl is-enabled -- "$other")"; fi
+  done
+  mounted_now "$1"
+  boot_entry "$1" "$name"
+  what=${entry#* }
+  what=${what%% *}
+  case $what in
+    /*) say resolved "$(briefly 0.5 readlink -m -- "$what")" source-inode "$(briefly 0.5 stat -L -c %d:%i -- "$what"; [ $? != 1 ] || echo missing)" ;;
+  esac
+  say mounted-since "$(date -d "$since" +%s)"
+}
+
+# Describes the mount that holds a path, the mounts above it, and those that hold the source of a bind mount or an image.
+boot_mounts() { # PATH
+  case $1 in /?*) ;; *) return 0 ;; esac
+  place=$(briefly 1 findmnt --noheadings --raw --output TARGET --target "$1" | tail -n 1)
+  case " / $described " in *" ${place:=$1} "*) return 0 ;; esac
+  described="$described $place" what=''
+  describe_mount "$place"
+  case $what in /dev/*) what='' ;; /*) [ -e "$what" ] || what='' ;; esac
+  set -- "${place%/*}" "$what"
+  boot_mounts "$1"
+  boot_mounts "$2"
 }
 
 # How starts failed in the first minutes of this boot, and which limits have ended etcd since.
@@ -246,7 +338,7 @@ disk "$directory"
 parts DATABASE "$directory/member/snap/db"
 parts RAFT_SNAPSHOTS "$directory/member/snap"/*.snap* "$directory/member/snap"/db?* "$directory/member/snap"/tmp*
 parts SET_ASIDE "$directory"/member?*
-[ -z "${QUORATE_WAL:-}" ] || disk "$wal"
+disk "$wal"
 parts WAL "$wal"
 [ -z "${QUORATE_WAL:-}" ] || parts SET_ASIDE "$wal".*
 say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"
@@ -254,7 +346,8 @@ say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/
 [ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
   briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \
     --grep='ready to serve client requests|serving client traffic|starting an etcd server|data dir = ' | left_behind "$directory"
-for place in $mount_points; do mount_at_boot "$place"; done
+etc=/etc described=''
+for path in $mount_points; do boot_mounts "$path"; done
 case $unit in
   '') ;;
   kubelet.service) say kubelet-enabled "$(briefly 0.5 systemctl is-enabled kubelet.service)" ;;

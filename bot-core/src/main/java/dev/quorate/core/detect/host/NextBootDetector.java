@@ -1,6 +1,5 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -15,7 +14,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.settings.ShellWords;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +32,6 @@ public final class NextBootDetector implements Detector {
 
     private static final Set<String> MEMORY_MOUNT_POINTS = Set.of("/run", "/dev/shm");
 
-    /// An earlier mount may be the work of something that runs at every boot, such as a cloud's agent.
-    private static final Duration MOUNTED_BY_HAND_AFTER = Duration.ofMinutes(10);
-
     private static final Code NOT_ENABLED = newCode(
             "unit-not-enabled",
             "etcd's unit, or kubelet for a static pod, is not enabled.",
@@ -45,42 +40,39 @@ public final class NextBootDetector implements Detector {
     private static final Code DATA_IN_MEMORY =
             newCode("data-in-memory", "etcd's data is on tmpfs or a RAM disk.", "Move the data to a disk.");
 
-    private static final Code MOUNTED_BY_HAND = newCode(
-            "disk-mounted-by-hand",
-            "The data disk was mounted long after the boot, and neither /etc/fstab nor a mount unit mounts it.",
-            "Add the disk to /etc/fstab.");
-
     private static final Code BOOT_RACE = newCode(
             "boot-race",
             "At the last boot, etcd started before its address, its disk or a file was there, and stayed down.",
             "Let the unit wait, and try again.");
 
-    private static Code newCode(String id, String cause, String cure) {
+    static Code newCode(String id, String cause, String cure) {
         return new Code(id, Layer.PROCESS, Severity.NOTE, "No symptom until the host reboots.", cause, cure);
     }
 
     @Override
     public List<Code> codes() {
-        return List.of(NOT_ENABLED, DATA_IN_MEMORY, MOUNTED_BY_HAND, BOOT_RACE);
+        return List.of(NOT_ENABLED, DATA_IN_MEMORY, BootMountCheck.MOUNTED_BY_HAND, BootMountCheck.OTHER_DISK, BootMountCheck.UNKNOWN, BOOT_RACE);
     }
 
     @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(host -> host.isMember() && host.isUp())
-                .flatMap(host -> Stream.of(detectNotEnabled(host), detectDataInMemory(host), detectFailingBoot(host)))
+                .flatMap(host -> Stream.of(
+                        detectNotEnabled(host),
+                        detectDataInMemory(host),
+                        BootMountCheck.listFaults(host).filter(BootMountCheck::isWorthTelling).findFirst().map(BootMountCheck::toFinding),
+                        detectBootRace(host)))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /// Returns why etcd would be started by a boot, and would not come up with its data.
-    public static Optional<Finding> detectFailingBoot(ObservedHost host) {
-        return detectMountByHand(host)
-                .or(() -> BootRace.find(host)
-                        .map(race -> BOOT_RACE
-                                .on(host.address(), race.describe() + " The next boot can fail in the same way.")
-                                .shownBy(Clue.logged(race.failure()))
-                                .curedBy(race.prevention())));
+    public static Optional<Finding> detectBootRace(ObservedHost host) {
+        return BootRace.find(host)
+                .map(race -> BOOT_RACE
+                        .on(host.address(), race.describe() + " The next boot can fail in the same way.")
+                        .shownBy(Clue.logged(race.failure()))
+                        .curedBy(race.prevention()));
     }
 
     /// Whether nothing starts etcd at boot. The detectors of restarts object to a mask, and to a missing manifest.
@@ -123,34 +115,5 @@ public final class NextBootDetector implements Detector {
                                 "etcd's data on " + at + " is in memory, below "
                                         + Formats.sanitizeName(disk.mountPoint()) + ". A reboot would erase it.")
                         .curedBy(new Cure.ByHand("If the data matters, move it to a disk, one member at a time.")));
-    }
-
-    /// ZFS and network file systems have their own ways to be mounted.
-    private static Optional<Finding> detectMountByHand(ObservedHost host) {
-        var at = host.address();
-        var byHand = host.bootFacts().mounts().stream()
-                .filter(mount -> !mount.isConfigured()
-                        && host.bootTime()
-                                .filter(booted -> mount.since().isAfter(booted.plus(MOUNTED_BY_HAND_AFTER)))
-                                .isPresent())
-                .map(BootFacts.Mount::mountPoint)
-                .toList();
-        return host.disks().stream()
-                .filter(disk ->
-                        byHand.contains(disk.mountPoint()) && disk.device().startsWith("/dev/") && !isInMemory(disk))
-                .findFirst()
-                .map(disk -> MOUNTED_BY_HAND
-                        .on(
-                                at,
-                                "The disk with etcd's data on " + at
-                                        + " was mounted after the boot, and nothing that I can"
-                                        + " see mounts it at the next one.")
-                        .meaning("etcd would then start without its data, or with old data from below the mount point.")
-                        .curedBy(new Cure.ByHand(
-                                "On " + at + ", add " + Formats.sanitizeName(disk.mountPoint())
-                                        + " to /etc/fstab. The first command shows what is mounted, and the second"
-                                        + " checks the file.",
-                                "findmnt -o UUID,SOURCE,TARGET,FSTYPE " + ShellWords.quote(disk.mountPoint()),
-                                "findmnt --verify")));
     }
 }

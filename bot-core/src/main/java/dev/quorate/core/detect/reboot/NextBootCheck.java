@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.host.BootMountCheck;
 import dev.quorate.core.detect.host.NextBootDetector;
 import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked;
 import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked.Gap;
@@ -45,9 +46,12 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
         }
         if (observed.hasWal()) {
             observed.disks().stream()
-                    .filter(disk -> NextBootDetector.isInMemory(disk) || !isMountedAtBoot(observed, disk))
-                    .map(disk -> new RebootReason.Mount(disk, NextBootDetector.isInMemory(disk)))
+                    .filter(NextBootDetector::isInMemory)
+                    .map(RebootReason.InMemory::new)
                     .forEach(reasons::add);
+            if (mayBeUp(observed, unit) || !staysDown(observed, unit)) {
+                reasons.addAll(judgeMounts(observed));
+            }
         }
         var isChecked = observed.isUp()
                 && reasons.stream().allMatch(reason -> reason.code().weight() == RebootCode.Weight.NOTE);
@@ -88,7 +92,7 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
     private List<RebootReason> judgeRunning(ObservedHost observed, UnitFacts unit) {
         var reasons = new ArrayList<RebootReason>();
         BlockingFindings.findRestartBlocker(host, seen)
-                .or(() -> NextBootDetector.detectFailingBoot(observed))
+                .or(() -> NextBootDetector.detectBootRace(observed))
                 .map(finding -> new RebootReason.Found(RebootCode.WOULD_NOT_START, finding))
                 .or(() -> BlockingFindings.findHostBlocker(host, seen)
                         .map(finding -> new RebootReason.Found(RebootCode.HOST_NOT_READY, finding)))
@@ -151,10 +155,13 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
                 : NextBootDetector.isNotEnabled(observed, unit);
     }
 
-    private static boolean isMountedAtBoot(ObservedHost observed, HostExam.FileSystem disk) {
-        return disk.mountPoint().equals("/")
-                || observed.bootFacts().mounts().stream()
-                        .anyMatch(mount ->
-                                mount.isConfigured() && mount.mountPoint().equals(disk.mountPoint()));
+    private static List<RebootReason> judgeMounts(ObservedHost observed) {
+        if (observed.disks().isEmpty() && observed.view().pod().isEmpty()) {
+            return List.of(new StartUnchecked(Gap.DISK_UNKNOWN));
+        }
+        return BootMountCheck.listFaults(observed)
+                .<RebootReason>map(fault -> new RebootReason.Found(
+                        fault.isCertain() ? RebootCode.WOULD_NOT_START : RebootCode.SEPARATE_DISK, fault.toFinding()))
+                .toList();
     }
 }

@@ -94,7 +94,7 @@ public sealed interface RebootReason {
         }
     }
 
-    /// A detector has found something that forbids the reboot.
+    /// A detector has found something that speaks against the reboot.
     record Found(RebootCode code, Finding finding) implements RebootReason {}
 
     record NotEnabled(String unit) implements RebootReason {
@@ -104,11 +104,10 @@ public sealed interface RebootReason {
         }
     }
 
-    /// etcd's data is not on the root file system, or that is in memory.
-    record Mount(HostExam.FileSystem disk, boolean isInMemory) implements RebootReason {
+    record InMemory(HostExam.FileSystem disk) implements RebootReason {
         @Override
         public RebootCode code() {
-            return isInMemory ? RebootCode.DATA_IN_MEMORY : RebootCode.SEPARATE_DISK;
+            return RebootCode.DATA_IN_MEMORY;
         }
     }
 
@@ -138,6 +137,8 @@ public sealed interface RebootReason {
             SEVERAL_MEMBERS,
             /// Only another unit or a script can start this one, as with a static unit.
             STARTER_UNKNOWN,
+            /// The disk with the data was not read.
+            DISK_UNKNOWN,
             /// The check gave no result, or not a whole one.
             INCOMPLETE
         }

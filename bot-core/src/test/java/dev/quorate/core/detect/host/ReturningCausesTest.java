@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.MountAtBoot;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.detect.BlockingFindings;
@@ -43,7 +44,6 @@ final class ReturningCausesTest {
     private final List<LogLine> failures = new ArrayList<>();
     private final List<BootFacts.Mount> mounts = new ArrayList<>();
     private Instant unitChanged = BOOTED.minusSeconds(60);
-    private String device = "/dev/vdb";
 
     @Test
     void a_member_that_is_down_after_a_race_at_boot_is_started_and_the_race_is_named() {
@@ -142,12 +142,46 @@ final class ReturningCausesTest {
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.SEPARATE_DISK)).isFalse();
 
         mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(4000), false));
-        assertThat(only("disk-mounted-by-hand").cures().getFirst().words()).contains("add /data to /etc/fstab");
+        assertThat(only("disk-mounted-by-hand").cures().getFirst().words()).contains("/etc/fstab");
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START))
                 .isTrue();
+    }
 
-        device = "tank/etcd";
-        assertThat(findings()).isEmpty();
+    @Test
+    void a_mount_that_a_script_may_have_made_gets_no_yes_and_is_told_unless_it_came_with_the_boot() {
+        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(40), false));
+        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.SEPARATE_DISK)).isTrue();
+
+        mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(200), false));
+        assertThat(only("boot-mount-unknown").summary()).contains("I cannot tell", "no line in /etc/fstab");
+        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START)).isFalse();
+    }
+
+    @Test
+    void an_fstab_that_names_the_old_disk_forbids_the_reboot_and_is_corrected() {
+        var line = "UUID=new /data ext4 defaults 0 2";
+        var entry = new MountAtBoot(
+                MountAtBoot.Outcome.OTHER_DISK, "/etc/fstab", 7, "UUID=old", "/dev/sdb1", List.of(line));
+        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(40), entry));
+
+        assertThat(FindingText.report(List.of(only("boot-mounts-other-disk"))).text())
+                .containsSubsequence(
+                        "Line 7 of /etc/fstab names UUID=old, but /dev/sdb1 is mounted there now.",
+                        "replace line 7 of /etc/fstab",
+                        line,
+                        "systemctl daemon-reload")
+                .endsWith("Then ask me `check reboot 10.0.1.2`.");
+        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START)).isTrue();
+    }
+
+    @Test
+    void a_mount_unit_that_is_not_enabled_is_named_in_its_cure() {
+        var file = "/etc/systemd/system/data.mount.d/disk.conf";
+        var entry = new MountAtBoot(MountAtBoot.Outcome.NOT_WANTED, file, 2, "/dev/sdb1", "/dev/sdb1", List.of());
+        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(40), entry));
+
+        assertThat(Ward.lines(only("disk-mounted-by-hand")))
+                .containsExactly("systemctl add-wants multi-user.target data.mount");
     }
 
     @Test
@@ -206,7 +240,7 @@ final class ReturningCausesTest {
         var started = BOOTED.plus(Duration.ofHours(1));
         return BrokenHost.withAddresses(exam, "10.0.1.2")
                 .with(new HostTimes(Optional.of(BOOTED), Optional.empty(), files), List.of())
-                .with(new HostExam.FileSystem("/data", device, 9L << 30, 8L << 30, 0, 0, false, List.of()))
+                .with(new HostExam.FileSystem("/data", "/dev/sdb1", 9L << 30, 8L << 30, 0, 0, false, List.of()))
                 .with(new HostExam.Memory(4L << 30, 2L << 30, new TreeMap<>(Map.of("MemoryMax", 256L << 20))))
                 .with(new HostExam.EtcdProcess(
                         1001, HostExam.EtcdProcess.State.RUNNING, started, 1 << 26, 40, 1024, Optional.empty()))

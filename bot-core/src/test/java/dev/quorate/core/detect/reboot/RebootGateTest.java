@@ -42,8 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RebootGateTest {
     private static final StartTrial PASSED = new StartTrial(List.of(), List.of());
 
+    private static final HostExam.FileSystem ROOT =
+            new HostExam.FileSystem("/", "/dev/sda1", 1L << 34, 1L << 33, 0, 0, false, List.of());
+
     private static Ward ward() {
-        return new Ward().examined(2, exam -> exam.with(PASSED));
+        return new Ward().examined(2, exam -> exam.with(PASSED).with(ROOT));
     }
 
     private static Ward wardWith(Consumer<SceneHost> change) {
@@ -172,10 +175,10 @@ final class RebootGateTest {
     @Test
     void a_key_that_does_not_match_is_an_objection_and_one_that_was_not_tried_is_a_missing_fact() {
         var lack = new StartTrial.Lack(StartTrial.Kind.FILE, "the key belongs to another certificate", "Put it back.");
-        assertThat(objections(new Ward().examined(2, exam -> exam.with(new StartTrial(List.of(lack), List.of())))))
+        assertThat(objections(new Ward().examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(lack), List.of())))))
                 .containsExactly(WOULD_NOT_START);
         assertThat(objections(new Ward()
-                        .examined(2, exam -> exam.with(new StartTrial(List.of(), List.of("Too slow."))))))
+                        .examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(), List.of("Too slow."))))))
                 .containsExactly(START_UNCHECKED);
         assertThat(objections(new Ward())).containsExactly(START_UNCHECKED);
     }
@@ -183,7 +186,7 @@ final class RebootGateTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void an_expired_certificate_of_any_member_counts_and_one_that_expires_soon_does_not(int number) {
-        var ward = Ward.secured().examined(2, exam -> exam.with(PASSED));
+        var ward = Ward.secured().examined(2, exam -> exam.with(PASSED).with(ROOT));
         assertThat(objections(ward.file(number, HostExam.Role.PEER, "expiring")))
                 .isEmpty();
         assertThat(objections(ward.file(number, HostExam.Role.PEER, "expired"))).containsExactly(WOULD_NOT_START);
@@ -195,12 +198,11 @@ final class RebootGateTest {
     }
 
     @Test
-    void data_in_memory_is_an_objection_and_a_disk_of_its_own_is_a_note() {
+    void data_in_memory_is_an_objection_and_a_mount_that_was_not_read_is_no_yes() {
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs"))).containsExactly(DATA_IN_MEMORY);
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs[/etcd]"))).containsExactly(DATA_IN_MEMORY);
-        assertThat(objections(onDisk("/var/lib/etcd2", "/dev/sdb1"))).isEmpty();
-        assertThat(judge(onDisk("/var/lib/etcd2", "/dev/sdb1")).has(SEPARATE_DISK))
-                .isTrue();
+        assertThat(objections(onDisk("/var/lib/etcd2", "/dev/sdb1"))).containsExactly(SEPARATE_DISK);
+        assertThat(objections(new Ward().examined(2, exam -> exam.with(PASSED)))).containsExactly(START_UNCHECKED);
         assertThat(judge(onDisk("/", "/dev/sda1")).has(SEPARATE_DISK)).isFalse();
     }
 
