@@ -243,9 +243,15 @@ public final class HaltedRunText {
         var undoesMore = IntStream.range(kept + 1, first)
                 .anyMatch(number -> plan.step(number).undo() instanceof Undo.By);
         var steps = kept == 0 ? "this run's changes" : "the changes after step " + kept;
-        var rollback = undoesMore
-                ? " `abort` undoes " + steps + ", the latest first. It will first " + firstUndo + "."
-                : " `abort` will " + firstUndo + ". That undoes step " + first + " and ends the run.";
+        String rollback;
+        if (UndoReview.mayKeepPodHeld(progress)) {
+            rollback = " `abort` undoes " + steps + " only where that is safe. A pod stays held if its start could"
+                    + " lose data.";
+        } else if (undoesMore) {
+            rollback = " `abort` undoes " + steps + ", the latest first. It will first " + firstUndo + ".";
+        } else {
+            rollback = " `abort` will " + firstUndo + ". That undoes step " + first + " and ends the run.";
+        }
         return kept == 0
                 ? rollback
                 : rollback + (kept == 1 ? " Step 1 stays" : " Steps 1 to " + kept + " stay") + " in effect.";

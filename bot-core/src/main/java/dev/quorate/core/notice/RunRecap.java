@@ -101,12 +101,12 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
             return asked + (run.state().isOver() ? ". It never ran: " + run.stateLabel() : ". It waits for approval")
                     + ".";
         }
-        var approvers = Vote.approvals(run.votes()).stream()
-                .map(Vote::voterLabel)
-                .distinct()
-                .toList();
-        var approved = approvers.isEmpty() ? ", and it started" : ", and " + Amounts.list(approvers) + " approved it";
-        return asked + approved + " at " + Utc.clock(run.permitted()) + ". " + describeOutcome();
+        var approvals = Vote.approvals(run.votes());
+        var approvers = approvals.stream().map(Vote::voterLabel).distinct().toList();
+        var approved = approvals.isEmpty()
+                ? "it started at " + Utc.clock(run.permitted())
+                : Amounts.list(approvers) + " approved it at " + Utc.clock(approvals.getLast().at());
+        return asked + ", and " + approved + ". " + describeOutcome();
     }
 
     private String describeOutcome() {

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 
 /// The key facts of a run, for the end of its thread and the top of its exported record.
 public record RunSummary(RunProgress run) {
-    public static final String LEFT_TO_DO = "Left to do";
     /// Up to 0.2.0 a summary was one line, in which the step times stood before what was left to do.
     private static final Pattern END_OF_RESULT = Pattern.compile("\n| Approval to here: [^)]*\\)\\.");
 
@@ -31,7 +30,6 @@ public record RunSummary(RunProgress run) {
         facts.put("Before", describeStartState());
         facts.put("Result", describeResult());
         facts.put("Took", describeDuration());
-        facts.put(LEFT_TO_DO, describeRemainingWork());
         return facts;
     }
 
@@ -73,10 +71,6 @@ public record RunSummary(RunProgress run) {
         return run.permitted().equals(Instant.EPOCH)
                 ? "it never ran"
                 : Amounts.duration(Duration.between(run.permitted(), run.updated()));
-    }
-
-    public String describeRemainingWork() {
-        return findRemainingWork().orElse("nothing");
     }
 
     /// Returns whole sentences, or empty if nothing is left to do.

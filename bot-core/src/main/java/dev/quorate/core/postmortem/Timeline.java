@@ -159,7 +159,8 @@ final class Timeline {
             if (entry.event() instanceof RunEvent.Permitted
                     && entries.get(at - 1).event() instanceof RunEvent.Voted) {
                 // The last vote starts the run, so they are one moment.
-                add(entry.at(), Kind.REPAIR, rows.removeLast().text() + " The run started.");
+                var vote = rows.removeLast();
+                add(vote.at(), Kind.REPAIR, vote.text() + " The run started.");
             } else {
                 addRunEntry(entry, run.run());
             }
@@ -178,9 +179,9 @@ final class Timeline {
                         describeRequest(run.request().asker(), id, run.plan().title())
                                 + giveReason(run.plan().ask().reason()));
             case RunEvent.Voted(Vote.Yes yes, _) ->
-                add(at, Kind.REPAIR, yes.voterLabel() + " approved " + plan + giveReason(yes.reason()));
+                add(yes.at(), Kind.REPAIR, yes.voterLabel() + " approved " + plan + giveReason(yes.reason()));
             case RunEvent.Voted(Vote.No no, _) ->
-                add(at, Kind.RESPONSE, no.voterLabel() + " denied " + plan + giveReason(Optional.of(no.reason())));
+                add(no.at(), Kind.RESPONSE, no.voterLabel() + " denied " + plan + giveReason(Optional.of(no.reason())));
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 add(at, Kind.RESPONSE, "The approval of " + person + " lapsed. " + Sentences.withFullStop(why));
             case RunEvent.Permitted _ -> add(at, Kind.REPAIR, "Plan " + id + " started.");

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,20 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
                 .anyMatch(action -> action.as(Action.RestoreCertificates.class).isPresent());
     }
 
+    /// Whether a rollback would come to a hold that it releases only if the cluster's state allows it.
+    public static boolean mayKeepPodHeld(RunProgress progress) {
+        var plan = progress.plan();
+        return pendingSteps(progress)
+                .filter(number -> isRiskyToRelease(plan.step(number)))
+                .mapToObj(number -> actionsOf(plan, number))
+                .flatMap(List::stream)
+                .anyMatch(PodAction.ReleasePod.class::isInstance);
+    }
+
+    private static boolean isRiskyToRelease(Step step) {
+        return step.risk() == Risk.DISASTER && step.effects().stops();
+    }
+
     public Result judge(int number) {
         return actionsOf(plan, number).stream()
                 .map(action -> judge(number, action))
@@ -123,8 +138,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     /// The gate cannot read a pod once it is released, so it could not judge the election among several. Those that
     /// served together before the plan are no risk to each other.
     private Result judgeRelease(int number, PodTarget pod) {
-        var step = plan.step(number);
-        if (step.risk() != Risk.DISASTER || !step.effects().stops()) {
+        if (!isRiskyToRelease(plan.step(number))) {
             return new Harmless();
         }
         if (!hasServed(pod.host())) {

@@ -101,10 +101,7 @@ public record PostmortemExport(Postmortem document, List<Appendix> appendices, P
         var run = recap.run();
         var plan = run.plan();
         var facts = new ArrayList<>(List.of(new Appendix.Fact("Run", run.run().value())));
-        var summary = new RunSummary(run).facts();
-        // The document has a section for that, which covers all of its plans.
-        summary.remove(RunSummary.LEFT_TO_DO);
-        summary.forEach((label, text) -> facts.add(new Appendix.Fact(label, text)));
+        new RunSummary(run).facts().forEach((label, text) -> facts.add(new Appendix.Fact(label, text)));
         facts.addAll(List.of(
                 new Appendix.Fact("State", run.stateLabel()),
                 new Appendix.Fact("Plan", run.digest().hex()),

@@ -326,6 +326,16 @@ final class PageContentTest {
     }
 
     @Test
+    void the_page_of_a_run_lists_the_old_data_as_its_post_mortem_does() {
+        stage.cluster("prod").kill(2);
+        var run = stage.ask("prod", "replace member 10.0.1.2", "it is down");
+        stage.decide("bob", run, "approve %s");
+        stage.await(run, RunState.DONE);
+
+        assertThat(alice.get("/runs/" + run).body()).containsPattern("<dt>Left to do</dt><dd>10.0.1.2 keeps ");
+    }
+
+    @Test
     void neither_a_page_nor_an_export_nor_a_search_tells_a_secret_or_a_units_environment() {
         stage.cluster("prod").wipeMemberData(2);
         var real = stage.ask("prod", "replace member 10.0.1.2", "I typed " + PageStage.SECRET);

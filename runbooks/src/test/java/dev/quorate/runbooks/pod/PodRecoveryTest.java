@@ -133,7 +133,10 @@ class PodRecoveryTest {
     void an_abort_without_a_quorum_keeps_the_pods_held() throws InterruptedException {
         stage.wipe(1, 2);
         bot.interceptor.before("CopyData", () -> bot.stops("alice"));
-        stage.run(RECOVER, RunState.STOPPED);
+        assertThat(stage.run(RECOVER, RunState.STOPPED)).contains("A pod stays held if");
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains("only where that is safe", "It will not undo")
+                .doesNotContain("It will first", "That undoes");
 
         assertThat(stage.say("abort", RunState.FAILED)).contains("while that pod is held");
 

@@ -7,6 +7,7 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -75,14 +76,14 @@ record RunPage(
                 run.request().asker() + " at " + Utc.day(entries.getFirst().at()),
                 hasRun && run.state().isOver() ? new RunSummary(run).describeDuration() : "",
                 run.state() == RunState.WAITING ? List.of(NextStep.toApprove(run, people)) : List.of(),
-                buildFacts(view, run),
+                buildFacts(view, run, entries),
                 hasRun ? List.of(TimelineView.of(entries)) : List.of(),
                 steps.listPhases(),
                 steps.listOtherEvents(),
                 incidents);
     }
 
-    private static List<Fact> buildFacts(CardView view, RunProgress run) {
+    private static List<Fact> buildFacts(CardView view, RunProgress run, List<RunEntry> entries) {
         var facts = new ArrayList<Fact>();
         var previous = "";
         var isWaiting = run.state() == RunState.WAITING;
@@ -93,7 +94,8 @@ record RunPage(
             previous = row.label();
         }
         if (run.state() == RunState.DONE) {
-            facts.add(new Fact("Left to do", RichText.of(new RunSummary(run).describeRemainingWork())));
+            var left = new RunRecap(run, entries).recap().leftToDo();
+            facts.add(new Fact("Left to do", RichText.of(left.isEmpty() ? "nothing" : String.join(" ", left))));
         }
         return facts;
     }

@@ -51,6 +51,10 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
                     .forEach(reasons::add);
             if (mayBeUp(observed, unit) || !staysDown(observed, unit)) {
                 reasons.addAll(judgeMounts(observed));
+                var isUnread = observed.disks().isEmpty() && observed.view().pod().isEmpty();
+                if (isUnread && reasons.stream().noneMatch(StartUnchecked.class::isInstance)) {
+                    reasons.add(new StartUnchecked(Gap.DISK_UNKNOWN));
+                }
             }
         }
         var isChecked = observed.isUp()
@@ -156,9 +160,6 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
     }
 
     private static List<RebootReason> judgeMounts(ObservedHost observed) {
-        if (observed.disks().isEmpty() && observed.view().pod().isEmpty()) {
-            return List.of(new StartUnchecked(Gap.DISK_UNKNOWN));
-        }
         return BootMountCheck.listFaults(observed)
                 .<RebootReason>map(fault -> new RebootReason.Found(
                         fault.isCertain() ? RebootCode.WOULD_NOT_START : RebootCode.SEPARATE_DISK, fault.toFinding()))
