@@ -69,10 +69,16 @@ public final class Advisor {
                         || (command.turn() == Cure.Turn.INSTEAD && advised.contains(command.request())),
                 refusal.remedy().cures(),
                 Set.of()));
+        var held = refusal.remedy().keepStopped();
         var own = cures.isEmpty()
-                ? Remedy.diagnose().withCaution(refusal.remedy().caution())
+                ? new Remedy(
+                        Remedy.Use.UNLESS_DIAGNOSED,
+                        refusal.remedy().caution(),
+                        Remedy.diagnose().cures(),
+                        held)
                 : refusal.remedy().withCures(cures);
         if (advice.first().isEmpty()
+                || advice.nextStep().stream().anyMatch(cure -> cure.startsAnyOf(held))
                 || cures.stream().anyMatch(cure -> isSameCure(advice.nextStep().getFirst(), cure))) {
             return new Refusal(refusal.code(), refusal.what(), refusal.why(), own);
         }
@@ -141,13 +147,29 @@ public final class Advisor {
     private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> visited) {
         var accepted = dropUnwanted(this::isRefused, cures, visited);
         if (!accepted.isEmpty()) {
-            return dropUnwanted(this::leadsNowhere, cures, visited);
+            return Stream.concat(
+                            adviseOnObstacle(cures.getFirst(), accepted.getFirst(), visited).stream(),
+                            dropUnwanted(this::leadsNowhere, cures, visited).stream())
+                    .toList();
         }
         if (cures.isEmpty() || !(cures.getFirst() instanceof Cure.Command first)) {
             return accepted;
         }
         var refusal = visited.contains(first.request()) ? Optional.<Refusal>empty() : findRefusal(first.request());
         return refusal.map(found -> replaceRefused(first, found, visited)).orElse(accepted);
+    }
+
+    /// A small fault of a host must not leave the harsher alternative as the only advice.
+    private List<Cure> adviseOnObstacle(Cure first, Cure accepted, Set<BotCommand> visited) {
+        if (!(first instanceof Cure.Command mild)
+                || visited.contains(mild.request())
+                || !(accepted instanceof Cure.Command other && other.turn() == Cure.Turn.INSTEAD)) {
+            return List.of();
+        }
+        return findRefusal(mild.request())
+                .filter(refusal -> refusal.code() == RefusalCode.HOST_NOT_READY)
+                .map(refusal -> replaceRefused(mild, refusal, visited))
+                .orElse(List.of());
     }
 
     /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -194,6 +195,12 @@ public record BotCommand(Verb verb, String object, String clause) {
     /// Returns this recovery or restore without these hosts.
     public BotCommand losing(List<Address> hosts) {
         return new BotCommand(verb, object, joinHosts(hosts));
+    }
+
+    /// Whether it asks for a start of etcd on one of these hosts, from the data that is there or as a new member.
+    public boolean startsAnyOf(Set<Address> hosts) {
+        return (verb == Verb.START_MEMBER || verb == Verb.RESTART_MEMBER)
+                && hosts.stream().map(Address::value).anyMatch(object::equals);
     }
 
     /// The command as a person types it.

@@ -228,7 +228,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                                         .toList()) + " was created after the last write on " + own.host()
                                 + ". etcd may have started empty there, and could overwrite the data on " + own.host()
                                 + ".",
-                        Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
+                        Remedy.diagnose().withCaution("Delete nothing.").keepingStopped(own.host()))
                 : Optional.empty();
     }
 

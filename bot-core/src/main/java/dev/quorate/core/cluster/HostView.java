@@ -156,6 +156,16 @@ public sealed interface HostView {
             return owners;
         }
 
+        /// Returns the users who keep the unit's user from its data. Root needs no ownership, a number has no name to
+        /// compare, and a container has users of its own.
+        public SortedSet<String> wrongDataOwners() {
+            return owner instanceof Unit(var unit)
+                            && !unit.user().matches("|root|\\d+")
+                            && unit.container().isEmpty()
+                    ? ownersBesides(unit.user())
+                    : new TreeSet<>();
+        }
+
         public Facts without(List<String> failingTools) {
             var working =
                     tools.stream().filter(tool -> !failingTools.contains(tool)).toList();

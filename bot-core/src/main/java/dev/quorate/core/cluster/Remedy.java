@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -10,7 +11,8 @@ import java.util.stream.Stream;
 ///
 /// - `caution`: what must not be done, in whole sentences; may be empty. It stays beside whatever the advisor adds, so
 ///   it must not forbid what a finding may advise, such as setting data aside
-public record Remedy(Use use, String caution, List<Cure> cures) {
+/// - `keepStopped`: the hosts on which the caution forbids a start of etcd. It serves the advisor, and is not stored
+public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> keepStopped) {
     private static final String ASK_AGAIN = "Then ask again.";
 
     /// How the cures relate to the command that was refused.
@@ -40,6 +42,11 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
 
     public Remedy {
         cures = List.copyOf(cures);
+        keepStopped = Set.copyOf(keepStopped);
+    }
+
+    public Remedy(Use use, String caution, List<Cure> cures) {
+        this(use, caution, cures, Set.of());
     }
 
     public static Remedy of(List<Cure> cures) {
@@ -91,22 +98,27 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
     }
 
     public Remedy thenAskAgain() {
-        return new Remedy(Use.BEFORE_ASKING_AGAIN, caution, cures);
+        return new Remedy(Use.BEFORE_ASKING_AGAIN, caution, cures, keepStopped);
     }
 
     public Remedy withCaution(String words) {
-        return new Remedy(use, words, cures);
+        return new Remedy(use, words, cures, keepStopped);
+    }
+
+    /// Adds the caution to keep etcd stopped on this host.
+    public Remedy keepingStopped(Address host) {
+        return new Remedy(use, ("Keep etcd stopped on " + host + ". " + caution).strip(), cures, Set.of(host));
     }
 
     public Remedy withCures(List<Cure> others) {
-        return new Remedy(use, caution, others);
+        return new Remedy(use, caution, others, keepStopped);
     }
 
     /// Returns this remedy with the next step of a diagnosis at its end.
     public Remedy followedBy(List<Cure> step) {
         var own = use == Use.UNLESS_DIAGNOSED ? List.<Cure>of() : curesWithRetry();
         return new Remedy(
-                Use.INSTEAD, caution, Stream.concat(own.stream(), step.stream()).toList());
+                Use.INSTEAD, caution, Stream.concat(own.stream(), step.stream()).toList(), keepStopped);
     }
 
     /// Every command in it, also those that depend on a question.

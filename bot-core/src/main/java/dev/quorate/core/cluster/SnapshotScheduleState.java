@@ -10,12 +10,22 @@ import java.util.Optional;
 /// - `offSite`: empty until the off-site storage has answered
 /// - `faults`: what is wrong now, each with its cause as a clause
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
+/// - `folder`: the absolute path of that folder
 public record SnapshotScheduleState(
-        Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten, ChangeLogState changeLog) {
+        Optional<OffSiteListing> offSite,
+        Map<Fault, String> faults,
+        long notesWritten,
+        ChangeLogState changeLog,
+        Optional<String> folder) {
     public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(Optional.empty(), Map.of());
 
     public SnapshotScheduleState {
         faults = Map.copyOf(faults);
+    }
+
+    public SnapshotScheduleState(
+            Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten, ChangeLogState changeLog) {
+        this(offSite, faults, notesWritten, changeLog, Optional.empty());
     }
 
     public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
@@ -27,7 +37,13 @@ public record SnapshotScheduleState(
     }
 
     public SnapshotScheduleState with(ChangeLogState known) {
-        return new SnapshotScheduleState(offSite, faults, notesWritten, known);
+        return new SnapshotScheduleState(offSite, faults, notesWritten, known, folder);
+    }
+
+    /// Names the folder of the cluster's snapshots in a sentence.
+    public String describeFolder(ClusterName cluster) {
+        return folder.map(path -> path + "/ on my machine")
+                .orElse("snapshots/" + cluster + "/ in the folder that holds my database");
     }
 
     /// What the off-site storage held when it last answered. Each path is a bare file name.

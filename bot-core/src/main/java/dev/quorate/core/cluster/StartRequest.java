@@ -87,13 +87,26 @@ public record StartRequest(
                 host, Kind.REJOIN, cluster, voters, Set.of(), Long.MAX_VALUE, Optional.empty(), Pending.NOTHING);
     }
 
-    /// The same for whoever has no plan.
+    /// A start from the member's own data, for whoever has no plan.
     public static StartRequest toRejoin(Address host, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear health) {
             return toRejoin(host, health.id(), health.voters().size());
         }
 
         return toRejoin(host, seen.lineage().current(), seen.voterHosts().size());
+    }
+
+    /// The first start of a member that is listed already.
+    public static StartRequest asNewMember(Address host, ClusterId cluster, int voters) {
+        return new StartRequest(
+                host,
+                Kind.NEW_MEMBER,
+                Optional.of(cluster),
+                voters,
+                Set.of(),
+                Long.MAX_VALUE,
+                Optional.empty(),
+                Pending.NOTHING);
     }
 
     /// Returns the same start after these hosts have been restarted.

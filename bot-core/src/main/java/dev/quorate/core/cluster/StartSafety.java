@@ -127,23 +127,16 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     /// A new member takes its id from whichever peer answers first. Without a quorum that may be a peer with old data,
     /// in whose list the host is still a voter.
-    private Optional<StartVerdict> checkListedAsNew() {
+    public Optional<StartVerdict> checkListedAsNew() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return Optional.empty();
         }
+        var unheard = seen.addresses().stream()
+                .filter(other -> !other.equals(host()) && !isAnswering(other) && mayAnswerPeers(other))
+                .count();
         var isExpected = !seen.answered().isEmpty()
-                && seen.hosts().stream()
-                        .map(HostView::address)
-                        .filter(other ->
-                                seen.facts(other).isEmpty() && !start.givenUp().contains(other))
-                        .allMatch(this::isAnswering)
                 && seen.answered().stream().allMatch(this::expectsNewMember)
-                && seen.addresses().stream()
-                        .filter(other ->
-                                !other.equals(host()) && seen.wal(other).isPresent())
-                        .filter(other ->
-                                seen.unit(other).filter(unit -> !unit.stopped()).isPresent())
-                        .allMatch(this::isAnswering);
+                && (unheard == 0 || isOutnumberedAsVoter(unheard));
         return isExpected
                 ? Optional.empty()
                 : Optional.of(new StartVerdict.Unknown(
@@ -151,6 +144,20 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                                 + " as a new member. It could start under the id of an earlier member, without that"
                                 + " member's data.",
                         Remedy.unlessDiagnosed("The cluster needs its quorum first. Ask `diagnose`.")));
+    }
+
+    private boolean mayAnswerPeers(Address other) {
+        return seen.facts(other).isEmpty()
+                ? !start.givenUp().contains(other)
+                : seen.wal(other).isPresent()
+                        && seen.unit(other).filter(unit -> !unit.stopped()).isPresent();
+    }
+
+    /// An old list must have the same peer URLs, or etcd refuses it. So even under an old id, the host could form no
+    /// majority with these few peers. A learner is not needed for the quorum, and waits.
+    private boolean isOutnumberedAsVoter(long unheard) {
+        var voters = seen.lastMemberList().stream().filter(Member::voter).toList();
+        return voters.stream().anyMatch(member -> member.isAt(host())) && 2 * (unheard + 1) <= voters.size();
     }
 
     private boolean isAnswering(Address host) {
@@ -167,20 +174,19 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return refuseStart(
                     "The data on " + host() + " belongs to cluster " + wal.cluster() + ", not to "
                             + start.cluster().get() + ".",
-                    Remedy.diagnose(host()).withCaution("Keep etcd stopped there, and delete nothing."));
+                    Remedy.diagnose(host()).withCaution("Delete nothing.").keepingStopped(host()));
         }
         if (start.kind() != Kind.ALONE && isMemberRemoved(wal)) {
             return refuseStart(
                     "The data on " + host() + " belongs to member " + wal.member()
                             + ", which is not in the member list.",
-                    Remedy.diagnose(host()).withCaution("A removed member cannot return. Keep etcd stopped there."));
+                    Remedy.diagnose(host()).withCaution("A removed member cannot return.").keepingStopped(host()));
         }
         return new ElectionSafety(seen, start, wal.cluster())
                 .findDuplicateMember(wal)
                 .flatMap(other -> refuseStart(
                         host() + " and " + other + " both hold the data of member " + wal.member() + ".",
-                        Remedy.byHand(
-                                "One of them has the wrong disk or a copy. Keep etcd stopped on " + host() + ".")));
+                        Remedy.byHand("One of them has the wrong disk or a copy.").keepingStopped(host())));
     }
 
     private Optional<StartVerdict> checkWalReadable(DataDirectory data) {
@@ -219,13 +225,13 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case Copies.Further _, Copies.Apart _ ->
                 refuseStart(
                         "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".",
-                        copies.rescueRemedy(host()).withCaution("Keep etcd stopped on " + host() + "."));
+                        copies.rescueRemedy(host()).keepingStopped(host()));
             case Copies.Unsure _ ->
                 refuseStart(
                         "I cannot tell whether the cluster has all writes of " + host()
                                 + ", because the cluster has compacted the revision that I would compare.",
                         Remedy.unlessDiagnosed(BotCommand.diagnose(host()) + " says how to find out.")
-                                .withCaution("Keep etcd stopped there."));
+                                .keepingStopped(host()));
             case Copies.Ruined _, Copies.Unread _ -> unreadDataVerdict();
         };
     }
@@ -259,7 +265,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         var risk = start.voters() == 1 && !hasQuorum
                 ? " If etcd starts there, committed writes could be lost."
                 : " If etcd starts there, it could help to elect a leader that lacks committed writes.";
-        return refuseStart(why + risk, remedy.withCaution("Keep etcd stopped there."));
+        return refuseStart(why + risk, remedy.keepingStopped(host()));
     }
 
     private Optional<StartVerdict> unreadDataVerdict() {
@@ -275,7 +281,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     static Optional<StartVerdict> adviseRecovery(Address source, Address stopped, String why) {
         return refuseStart(
-                why, Remedy.ofCommand(BotCommand.recover(source)).withCaution("Keep etcd stopped on " + stopped + "."));
+                why, Remedy.ofCommand(BotCommand.recover(source)).keepingStopped(stopped));
     }
 
     static Optional<StartVerdict> refuseStart(String why, Remedy remedy) {

@@ -8,7 +8,9 @@ import dev.quorate.core.detect.certificates.CertificateMismatchDetector;
 import dev.quorate.core.detect.certificates.StaleCertificateDetector;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.data.QuotaDetector;
+import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.LowDiskDetector;
 import dev.quorate.core.detect.host.UnmountedDiskDetector;
@@ -101,7 +103,17 @@ public final class BlockingFindings {
 
     /// A database from which etcd cannot start, not even by force.
     public static Optional<Finding> findDatabaseDamage(Address host, ClusterState seen) {
-        return findByCode(host, seen, DamagedDataCause.DAMAGED_DATABASE, DamagedDataCause.MISSING_DATABASE);
+        return findByCode(
+                host,
+                seen,
+                DamagedDataCause.DAMAGED_DATABASE,
+                DamagedDataCause.MISSING_DATABASE,
+                MisplacedWalCause.OLD_WAL);
+    }
+
+    /// Whether etcd has failed on the data of this host, or certainly would.
+    public static boolean hasUnusableData(Address host, ClusterState seen) {
+        return ObservedHost.at(host, seen).filter(DamagedDataCause::barsRecovery).isPresent();
     }
 
     /// Whether etcd cannot run on this host beside a peer whose log has another history, or has removed it. No joint

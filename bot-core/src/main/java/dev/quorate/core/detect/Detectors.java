@@ -20,6 +20,7 @@ import dev.quorate.core.detect.data.ChangedDataDirCause;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DeletedKeysDetector;
 import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.data.QuotaDetector;
 import dev.quorate.core.detect.data.QuotaForecastDetector;
 import dev.quorate.core.detect.data.WipedDataCause;
@@ -186,6 +187,7 @@ public final class Detectors {
                 new WebProxyCause(),
                 new DnsFailureCause(),
                 new BlockedPeerPortCause(),
+                new MisplacedWalCause(),
                 new ChangedDataDirCause(),
                 new WipedDataCause(),
                 new ForeignDataCause(),

@@ -27,6 +27,8 @@ import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Runs the detectors on one observation. Each sees only its own cause, so the findings are weighed against each other
@@ -71,7 +73,9 @@ public final class Findings {
         var hasNoQuorum = seen.health() instanceof ClusterHealth.NoQuorum;
         var access = new ClientAccess(seen);
         var closed = access.isOutage() ? access.closedHosts() : List.<Address>of();
+        var held = listKeptStopped(weighed);
         return weighed.stream()
+                .map(finding -> finding.keeping(cure -> !cure.startsAnyOf(held)))
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
                         ? finding.keeping(cure -> !(cure instanceof Cure.Command) || cure.isStop())
                         : finding)
@@ -81,6 +85,13 @@ public final class Findings {
                                 : finding)
                 .sorted(AdviceOrder.comparator())
                 .toList();
+    }
+
+    /// Returns the hosts on which one of these findings forbids a start of etcd.
+    public static Set<Address> listKeptStopped(List<Finding> findings) {
+        return findings.stream()
+                .flatMap(finding -> finding.keepStopped().stream())
+                .collect(Collectors.toSet());
     }
 
     /// Like `detect`, with what is wrong with the snapshots, and the notes on trouble to come. This is for reports:

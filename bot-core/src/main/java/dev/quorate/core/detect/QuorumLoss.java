@@ -17,9 +17,11 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.loss.OwnBackup;
 import dev.quorate.core.detect.loss.RebuildSource;
 import dev.quorate.core.detect.loss.SetAsideData;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
@@ -176,9 +178,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var finding = NO_QUORUM.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
             if (isStartBlocked()) {
-                return addRebuildCures(
-                        finding.meaning("Do not start the stopped members by hand, because that could lose writes."),
-                        away);
+                var held = seen.addresses().stream()
+                        .filter(host -> listStopped().stream().anyMatch(one -> one.isOn(host)))
+                        .toList();
+                var warning = "Do not start etcd on " + Amounts.list(held) + ", because that could lose writes.";
+                return addRebuildCures(finding.meaning(warning).keepingStopped(held), away);
             }
             var returns =
                     finding.meaning("The cluster works again as soon as a majority of its members is up. No recovery is"
@@ -198,11 +202,15 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
     private boolean isStartBlocked() {
-        var stopped = found.stream()
-                .filter(one -> one.matters() && one.layer() == Layer.PROCESS && !DownPodDetector.isPodStarting(one))
-                .toList();
+        var stopped = listStopped();
         return !stopped.isEmpty()
                 && stopped.stream().allMatch(one -> one.cures().isEmpty());
+    }
+
+    private List<Finding> listStopped() {
+        return found.stream()
+                .filter(one -> one.matters() && one.layer() == Layer.PROCESS && !DownPodDetector.isPodStarting(one))
+                .toList();
     }
 
     private Finding unreachableFinding(List<Address> away) {
@@ -252,6 +260,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         }
         if (codes.contains(WipedDataCause.DATA_ROLLED_BACK)) {
             return "is a copy that may lack writes";
+        }
+        if (codes.contains(MisplacedWalCause.OLD_WAL)) {
+            return "is only half restored";
         }
         return hasDamagedData(host) ? "is damaged" : "does not fit this cluster";
     }
@@ -337,6 +348,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
 
+        if (survivor.isEmpty() && found.stream().anyMatch(one -> one.code().equals(MisplacedWalCause.OLD_WAL))) {
+            return adviseRestoreAgain(reach);
+        }
         var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
         var restore = reach.<Cure>map(one -> RebuildSource.offer(
                         (survivor.isEmpty() ? searchOrRestore : "Restore")
@@ -348,11 +362,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                 + " on the hosts as a backup.",
                         source.restoreCommand(one)))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
-                        + searchOrRestore + " one of your own backups"
-                        + (isInPods()
-                                ? ". Copy it into the directory snapshots/" + seen.name()
-                                        + "/ among my own files, and ask `diagnose` again."
-                                : " with `etcdutl snapshot restore`.")));
+                        + searchOrRestore + " one of your own backups. " + OwnBackup.describeHandOver(seen)));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -364,6 +374,17 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         Stream.of(salvage, Stream.of(restore), reach.flatMap(this::offerNewestData).stream())
                                 .flatMap(cures -> cures)
                                 .toList());
+    }
+
+    /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.
+    private List<Cure> adviseRestoreAgain(Optional<RestoreReach> reach) {
+        var again = new Cure.ByHand("Let me restore the same snapshot again. I put each log into its wal-dir, and keep"
+                + " the present files as a backup. " + OwnBackup.describeHandOver(seen));
+        var own = reach.map(one -> new Cure.Command(
+                "Or restore my own backup instead, which goes up to " + one.describe() + ".",
+                new RebuildSource(seen).restoreCommand(one),
+                Cure.Turn.INSTEAD));
+        return Stream.<Cure>concat(Stream.of(again), own.stream()).toList();
     }
 
     private Optional<Cure> offerNewestData(RestoreReach advised) {

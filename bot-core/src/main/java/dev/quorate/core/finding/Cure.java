@@ -1,7 +1,9 @@
 package dev.quorate.core.finding;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Something to do about a finding or a refusal. A command that asks for a plan is always a [Command], and never part
@@ -47,6 +49,13 @@ public sealed interface Cure {
     /// can only be judged afterwards.
     default boolean isStop() {
         return this instanceof Command command && command.request().verb() == BotCommand.Verb.STOP_MEMBER;
+    }
+
+    /// Whether this cure asks for a start of etcd on one of these hosts, also as the answer to a question.
+    default boolean startsAnyOf(Set<Address> hosts) {
+        return spelledOut().stream()
+                .anyMatch(cure ->
+                        cure instanceof Command command && command.request().startsAnyOf(hosts));
     }
 
     /// How a command relates to the cures before it. That decides whether the advisor can check it now.

@@ -2,7 +2,9 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -10,6 +12,7 @@ import java.util.stream.Stream;
 ///
 /// - `meaning`: what follows from it for clients and for the data; may be empty
 /// - `cures`: in the order to follow them, the mildest first
+/// - `keepStopped`: the hosts on which its words forbid a start of etcd. No cure of the same answer starts them
 public record Finding(
         Code code,
         Severity severity,
@@ -17,11 +20,29 @@ public record Finding(
         String summary,
         List<Clue> evidence,
         String meaning,
-        List<Cure> cures) {
+        List<Cure> cures,
+        Set<Address> keepStopped) {
 
     public Finding {
+        keepStopped = Set.copyOf(keepStopped);
         evidence = List.copyOf(evidence);
         cures = List.copyOf(cures);
+    }
+
+    public Finding(
+            Code code,
+            Severity severity,
+            Subject subject,
+            String summary,
+            List<Clue> evidence,
+            String meaning,
+            List<Cure> cures) {
+        this(code, severity, subject, summary, evidence, meaning, cures, Set.of());
+    }
+
+    /// For a finding that says to keep etcd stopped on these hosts.
+    public Finding keepingStopped(Collection<Address> hosts) {
+        return new Finding(code, severity, subject, summary, evidence, meaning, cures, Set.copyOf(hosts));
     }
 
     public Finding shownBy(Clue... more) {
@@ -30,11 +51,11 @@ public record Finding(
 
     public Finding shownBy(List<Clue> more) {
         var all = Stream.concat(evidence.stream(), more.stream()).toList();
-        return new Finding(code, severity, subject, summary, all, meaning, cures);
+        return new Finding(code, severity, subject, summary, all, meaning, cures, keepStopped);
     }
 
     public Finding meaning(String sentences) {
-        return new Finding(code, severity, subject, summary, evidence, sentences, cures);
+        return new Finding(code, severity, subject, summary, evidence, sentences, cures, keepStopped);
     }
 
     public Finding curedBy(Cure... more) {
@@ -43,11 +64,11 @@ public record Finding(
 
     public Finding curedBy(List<? extends Cure> more) {
         var all = Stream.<Cure>concat(cures.stream(), more.stream()).toList();
-        return new Finding(code, severity, subject, summary, evidence, meaning, all);
+        return new Finding(code, severity, subject, summary, evidence, meaning, all, keepStopped);
     }
 
     public Finding as(Severity other) {
-        return new Finding(code, other, subject, summary, evidence, meaning, cures);
+        return new Finding(code, other, subject, summary, evidence, meaning, cures, keepStopped);
     }
 
     /// Returns a copy with only those cures that fit.
@@ -56,7 +77,7 @@ public record Finding(
     }
 
     public Finding withCures(List<Cure> others) {
-        return new Finding(code, severity, subject, summary, evidence, meaning, others);
+        return new Finding(code, severity, subject, summary, evidence, meaning, others, keepStopped);
     }
 
     /// Its cures, with each choice spelled out.
@@ -66,7 +87,7 @@ public record Finding(
 
     public Finding withoutLogs() {
         var own = evidence.stream().filter(clue -> !clue.quoted()).toList();
-        return new Finding(code, severity, subject, summary, own, meaning, cures);
+        return new Finding(code, severity, subject, summary, own, meaning, cures, keepStopped);
     }
 
     /// The commands of the chat among its cures. Those that depend on a question are left out, so they get no button.

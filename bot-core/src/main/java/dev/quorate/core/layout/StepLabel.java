@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
@@ -135,6 +136,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Test a write", StepRole.LOOK);
             case DataCheck.SameData _ -> withoutHost("Compare all members' data", StepRole.LOOK);
             case DataCheck.Covered(var host) -> onHost(host.value(), "Compare its data", StepRole.LOOK);
+            case CureCheck.NeverJoined check -> onHost(check.host().value(), "Check its data", StepRole.LOOK);
             case VolumeCheck.EnoughSpace _ -> withoutHost("Check the free space", StepRole.LOOK);
             case VolumeCheck.UsableSource check -> onHost(check.host().value(), "Read its volume", StepRole.LOOK);
             case VolumeCheck.NothingNewer _ -> withoutHost("Look for newer data", StepRole.LOOK);

@@ -97,7 +97,8 @@ public record PodNameShortener(PodNames names) {
                         names.shorten(finding.summary()),
                         finding.evidence().stream().map(this::shorten).toList(),
                         names.shorten(finding.meaning()),
-                        shortenCures(finding.cures())))
+                        shortenCures(finding.cures()),
+                        finding.keepStopped()))
                 .toList();
     }
 

@@ -91,7 +91,7 @@ public final class Commands {
             case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _, RecoveryCheck.ServesOrDenies _ ->
                 List.of(etcdctl.statusCommand());
             case RecoveryCheck.StartedWith(var settings) -> commandsForCheck(settings, etcdctl);
-            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ ->
+            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _, CureCheck.NeverJoined _ ->
                 List.of(etcdctl.statusCommand());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
             case SpaceCheck.MayBlock _,

@@ -4,9 +4,11 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.cluster.UnstartedMember;
 import java.util.Set;
 
 /// A check of the plans that repair a host and start its member from the data that it has.
@@ -94,6 +96,31 @@ public sealed interface CureCheck extends Check {
         private Verdict compareRevisions(long revision, ClusterHealth.Clear health) {
             var both = host + " has revision " + revision + ", and the others have " + health.revision();
             return revision > health.revision() ? Verdict.never(both) : Verdict.holds(both);
+        }
+    }
+
+    /// The member that was added at this host has still not joined, so nothing that the host has is needed.
+    record NeverJoined(Address host, MemberId member) implements CureCheck {
+        @Override
+        public String words() {
+            return "the member on " + host + " has never joined, and its host has no data that the cluster needs";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var unstarted = UnstartedMember.at(host, seen)
+                    .filter(found -> found.member().id().equals(member));
+            if (unstarted.isEmpty()) {
+                return Verdict.not("no member list has the member on " + host + " as unstarted any more");
+            }
+            return unstarted.get().data() == UnstartedMember.Data.OTHER
+                    ? Verdict.not(host + " has data now that the cluster may need")
+                    : Verdict.holds("the member on " + host + " has never joined");
         }
     }
 

@@ -65,7 +65,7 @@ public final class ClusterIdGuard {
                         RefusalCode.DATA_AT_RISK,
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                        Remedy.ofCommand(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
+                        Remedy.ofCommand(BotCommand.recover(host)).keepingStopped(host)))
                 .orElseGet(() -> refuseForeignId(seen, health.id()));
     }
 

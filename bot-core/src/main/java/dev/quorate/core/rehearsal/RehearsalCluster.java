@@ -51,7 +51,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     private final ClusterName name;
     private final SimulatedDatabaseFiles databases;
-    private final SimulatedEtcdApi etcd;
+    final SimulatedEtcdApi etcd;
     private final SimulatedSshHosts hosts;
 
     /// `size` healthy voters on 10.0.1.1 and up.

@@ -131,14 +131,7 @@ final class SimulatedEtcdApi {
         }
         var calls = new SimulatedClusterCalls(world, via, deadline);
         return switch (call) {
-            case EtcdCall.Save(var file) -> {
-                var bytes = databases.fileBytes(via.host.address) + CHECKSUM_BYTES;
-                var outcome = snapshots.save(file, via.data.revision, bytes, via.data.alarms);
-                if (outcome instanceof CallOutcome.Done) {
-                    world.snapshotContents.put(snapshots().getFirst().path(), via.data.copy(clock.now()));
-                }
-                yield outcome;
-            }
+            case EtcdCall.Save(var file) -> keep(file, via.data, databases.fileBytes(via.host.address));
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);
             case EtcdCall.Remove(var member) -> calls.removeMember(member);
             case EtcdCall.Add(var url, var learner) -> calls.addMember(url, learner);
@@ -154,6 +147,15 @@ final class SimulatedEtcdApi {
                 yield calls.tryWrite();
             }
         };
+    }
+
+    /// Puts a snapshot of this data into the bot's folder.
+    CallOutcome keep(String file, SimulatedMemberData data, long databaseBytes) {
+        var outcome = snapshots.save(file, data.revision, databaseBytes + CHECKSUM_BYTES, data.alarms);
+        if (outcome instanceof CallOutcome.Done) {
+            world.snapshotContents.put(snapshots().getFirst().path(), data.copy(clock.now()));
+        }
+        return outcome;
     }
 
     List<Snapshot> snapshots() {

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Effects.Fact;
 import dev.quorate.core.plan.Plan;
@@ -237,7 +239,8 @@ public final class StateDrift {
     /// Once a step has stopped the member that was a cluster of its own, the others can be seen.
     private static boolean isSplitOver(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         return baseline.isSplit()
-                && plan.clusterId().hex().equals(now.facts().get("cluster"))
+                && (plan.clusterId().hex().equals(now.facts().get("cluster"))
+                        || (hasNoQuorum(now) && plan.step(1).before() instanceof CureCheck.NeverJoined))
                 && effectsSoFar(plan, lastBegun).anyMatch(Effects::stops);
     }
 
@@ -248,8 +251,17 @@ public final class StateDrift {
                 && plan.steps().subList(0, lastBegun).stream()
                         .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                 || plan.causesOutage(step)
+                                || restartsNeededMember(plan, step)
                                 || (step.risk() == Risk.DISASTER
                                         && step.effects().quorum() instanceof Change.AddVoter));
+    }
+
+    /// The member whose join has brought the quorum back may need a restart to drop its temporary settings.
+    private static boolean restartsNeededMember(Plan plan, Step step) {
+        return step.before() instanceof ClusterCheck.Answers
+                && step.effects().stops()
+                && plan.risk() != Risk.DISASTER
+                && !plan.start().quorum().holds();
     }
 
     /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The

@@ -77,7 +77,8 @@ final class SnapshotIndex {
     }
 
     SnapshotScheduleState scheduleState() {
-        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get(), changeLog);
+        var folder = Optional.of(ports.folder().path().toAbsolutePath().toString());
+        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get(), changeLog, folder);
     }
 
     void publish(ChangeLogState state) {

@@ -3,14 +3,14 @@ package dev.quorate.runbooks.cure;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
+import dev.quorate.runbooks.steps.HostSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class FixOwner extends BuiltInRunbook {
         var at = host.address();
         var refusals = host.refusals();
         var data = host.place().dataDirectory();
-        if (host.wrongDataOwners().isEmpty()) {
+        if (host.place().wrongDataOwners().isEmpty()) {
             return Optional.of(refusals.refuse(
                     RefusalCode.NOTHING_TO_DO,
                     "I found no file with a wrong owner in " + data + " on " + at + ".",
@@ -53,14 +53,10 @@ public final class FixOwner extends BuiltInRunbook {
         var at = host.address();
         var user = host.place().unit().user();
         var data = host.place().dataDirectory();
-        var steps = new ArrayList<>(List.of(
-                host.holdStoppedStep(),
-                host.repairStep(
-                        "Change the owner of " + data + " on " + at + " to " + user,
-                        new Action.ChangeOwner(at, data, user),
-                        new CureCheck.OwnedBy(at, user))));
+        var steps = new ArrayList<>(List.of(host.holdStoppedStep()));
+        steps.addAll(HostSteps.changeOwnerIfWrong(host.place(), Risk.CHANGING));
         var remarks = new ArrayList<>(
-                List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongDataOwners())
+                List.of("Files in " + data + " belong to " + String.join(" and ", host.place().wrongDataOwners())
                         + ", but etcd runs as the user " + user + ". This plan makes that user their owner."
                         + " `abort` does not change the owner back."));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {

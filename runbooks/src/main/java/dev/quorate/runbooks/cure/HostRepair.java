@@ -50,8 +50,6 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -222,15 +220,6 @@ record HostRepair(
     /// Whether its etcd serves clients as a member of this cluster.
     boolean servesClients() {
         return !isStray() && !(new CureCheck.ServesNobody(address()).on(seen) instanceof Verdict.Holds);
-    }
-
-    /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
-    /// compare.
-    SortedSet<String> wrongDataOwners() {
-        var user = place.unit().user();
-        return user.matches("|root|\\d+") || place.unit().container().isPresent()
-                ? new TreeSet<>()
-                : place.facts().ownersBesides(user);
     }
 
     /// Refuses while the data that would be compared is not the data on the member's disk.

@@ -11,13 +11,14 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.PodAdvice;
+import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Starts a member that is stopped, or that systemd has given up. Unlike `restart member` it stops no running member,
-/// so it also works without a quorum.
+/// so it also works without a quorum. A member that was added and has never started joins.
 public final class StartMember extends BuiltInRunbook {
     public StartMember() {
         super("start-member", "start member X:MEMBER", "start a stopped member, also without a quorum");
@@ -30,6 +31,11 @@ public final class StartMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
+        return UnstartedMemberPlanner.planIfUnstarted(ask, seen, ask.target("X"))
+                .orElseGet(() -> planFromOwnData(ask, seen));
+    }
+
+    private static Planned planFromOwnData(Ask ask, ClusterState seen) {
 
         return HostRepair.planOnTargetHost(ask, seen, "start etcd", host -> {
             var refusal = refuseIfRunning(host)
@@ -62,7 +68,7 @@ public final class StartMember extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseWrongOwner(HostRepair host) {
-        var owners = host.wrongDataOwners();
+        var owners = host.place().wrongDataOwners();
         var why = "The data on " + host.address() + " belongs to " + String.join(" and ", owners)
                 + ", and etcd runs as " + host.place().unit().user() + ".";
         return host.refusals()

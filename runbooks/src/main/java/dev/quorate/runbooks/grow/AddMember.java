@@ -11,6 +11,7 @@ import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
+import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -34,6 +35,11 @@ public final class AddMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
+        return UnstartedMemberPlanner.planIfUnstarted(ask, seen, ask.target("ADDRESS"))
+                .orElseGet(() -> planNewMember(ask, seen));
+    }
+
+    private static Planned planNewMember(Ask ask, ClusterState seen) {
         return PlanPipeline.planWithQuorum(
                 ask,
                 seen,

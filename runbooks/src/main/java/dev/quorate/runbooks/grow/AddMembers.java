@@ -12,6 +12,7 @@ import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
+import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -37,7 +38,11 @@ public final class AddMembers extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return PlanPipeline.planWithQuorum(ask, seen, AddMembers::planFor);
+        var hosts = ask.targets("X");
+        var join = hosts.size() == 1
+                ? UnstartedMemberPlanner.planIfUnstarted(ask, seen, hosts.getFirst())
+                : Optional.<Planned>empty();
+        return join.orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, AddMembers::planFor));
     }
 
     private static Planned planFor(PlanContext now) {

@@ -55,7 +55,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 withStop(host, copies.rescueRemedy(host))
                         .thenByHand("To discard that data instead, move " + dataDirectory(host)
                                 + "/member away yourself and ask again.")
-                        .withCaution("Do not start etcd there."));
+                        .keepingStopped(host));
     }
 
     private Refusal refuseIncomparableData(Copies copies, Address host) {

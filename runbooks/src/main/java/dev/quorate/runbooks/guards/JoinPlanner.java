@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -53,8 +54,11 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                                         .orCommand(
                                                 "If the member there has failed, replace it.",
                                                 BotCommand.replace(address))
-                                : Remedy.ofCommand("Remove that member first.", BotCommand.remove(member.id()))
-                                        .thenAskAgain()));
+                                : JoinAdvice.at(address, now.seen())
+                                        .map(join -> Remedy.of(List.of(join.cure())))
+                                        .orElseGet(() -> Remedy.ofCommand(
+                                                        "Remove that member first.", BotCommand.remove(member.id()))
+                                                .thenAskAgain())));
     }
 
     /// A cluster grows from one voter to two only through a learner. A voter counts once it is added, and until it

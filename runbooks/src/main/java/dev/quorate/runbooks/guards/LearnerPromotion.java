@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -111,6 +112,10 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
 
     private Remedy chooseRemedy(Member learner) {
         var removal = BotCommand.remove(learner.id());
+        var join = JoinAdvice.at(learner.address(), now.seen());
+        if (join.isPresent()) {
+            return Remedy.of(List.of(join.get().cure())).orCommand("If nobody needs that learner, remove it.", removal);
+        }
         if (!learner.started()) {
             return Remedy.ofCommand(
                             "If somebody is adding it right now, let them start etcd there. If nobody is, remove it.",

@@ -139,6 +139,7 @@ record NewClusterSteps(
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.
     List<Step> restoreAndStartSteps(Genesis genesis) {
         var steps = new ArrayList<Step>();
+        machines().forEach(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
         places.forEach(place -> steps.add(restoreStep(place, walIdentity(place, genesis))));
         machines()
                 .forEach(host ->

@@ -13,8 +13,8 @@ import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.loss.RebuildSource;
-import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -28,7 +28,6 @@ import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -166,9 +165,8 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refusals.refuseUnclearCluster(cluster.seen());
         }
 
-        var damage = cluster.isStatefulSet()
-                ? BlockingFindings.findDatabaseDamage(host, cluster.seen())
-                : Optional.<Finding>empty();
+        var damage = BlockingFindings.findDatabaseDamage(host, cluster.seen())
+                .filter(found -> cluster.isStatefulSet() || found.code().equals(MisplacedWalCause.OLD_WAL));
         if (damage.isPresent()) {
             return refusals.refuse(RefusalCode.DATA_UNUSABLE, damage.get().summary(), Remedy.diagnose());
         }
@@ -204,6 +202,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var whole = survivors.stream()
                 .filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
                 .filter(one -> !BlockingFindings.isRejectedByPeer(one.address(), cluster.seen()))
+                .filter(one -> !BlockingFindings.hasUnusableData(one.address(), cluster.seen()))
                 .toList();
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()

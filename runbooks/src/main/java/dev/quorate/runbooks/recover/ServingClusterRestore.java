@@ -44,7 +44,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                         RefusalCode.DATA_AT_RISK,
                         "The cluster has a quorum, and " + host + " has data that the cluster lacks: "
                                 + copies.words(host) + ".",
-                        copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
+                        copies.rescueRemedy(host).keepingStopped(host)));
     }
 
     Optional<Refusal> findRefusal(RefusalFactory refusals) {

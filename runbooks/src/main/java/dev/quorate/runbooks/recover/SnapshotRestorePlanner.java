@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -234,6 +235,11 @@ record SnapshotRestorePlanner(
                             + (servingCluster().isPresent()
                                     ? "writes that the running cluster lacks."
                                     : "newer data than this restore."));
+        }
+        if (BlockingFindings.findDatabaseDamage(one.address(), cluster.seen()).isPresent()) {
+            return Remark.of(
+                    Remark.Kind.NOTE,
+                    "etcd cannot start from the data on " + one.address() + ". This plan moves that data aside.");
         }
         var warnings = new SnapshotWarnings(snapshot, cluster.seen(), moment);
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {

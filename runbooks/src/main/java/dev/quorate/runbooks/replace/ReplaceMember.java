@@ -19,6 +19,7 @@ import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.RootCauseGuards;
+import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.Launcher;
@@ -54,8 +55,14 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return StrayMemberPlanner.planIfStray(ask, seen)
+        var replacement = StrayMemberPlanner.planIfStray(ask, seen)
                 .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, now -> planFor(now, ask.target("X"))));
+        // A member that has never started need not be removed, which a learner or a missing quorum would prevent.
+        return replacement instanceof Plan
+                ? replacement
+                : UnstartedMemberPlanner.planIfUnstarted(ask, seen, ask.target("X"))
+                        .filter(Plan.class::isInstance)
+                        .orElse(replacement);
     }
 
     private static Planned planFor(PlanContext now, Target target) {

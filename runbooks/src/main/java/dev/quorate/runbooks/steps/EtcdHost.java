@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Planned;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Function;
 
 /// A host that steps can work on: reached, with a unit of systemd that owns etcd.
@@ -75,9 +76,17 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         return dataFacts().orElseThrow().path();
     }
 
-    /// Returns the owner of the data. The directory's owner wins over the unit's user, because a wrapper may drop
-    /// privileges.
+    /// Returns the users who keep the unit's user from its data.
+    public SortedSet<String> wrongDataOwners() {
+        return facts().wrongDataOwners();
+    }
+
+    /// Returns the user that the data has to belong to. The directory's owner wins over a unit that runs as root,
+    /// because a wrapper may drop privileges.
     public String dataOwner() {
+        if (!wrongDataOwners().isEmpty()) {
+            return unit.user();
+        }
         return dataFacts()
                 .map(HostView.DataDirectory::owner)
                 .filter(owner -> !owner.isEmpty())

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -162,6 +163,24 @@ public final class HostSteps {
                 new HostCheck.NoData(at, data),
                 putBack,
                 30);
+    }
+
+    /// Gives the data directory of a stopped etcd to its user, as is needed after a copy or a restore by root.
+    public static List<Step> changeOwnerIfWrong(EtcdHost place, Risk risk) {
+        if (place.wrongDataOwners().isEmpty()) {
+            return List.of();
+        }
+        var at = place.address();
+        var user = place.unit().user();
+        return List.of(new Step(
+                "Change the owner of " + place.dataDirectory() + " on " + at + " to " + user,
+                risk,
+                at.value(),
+                new HostCheck.Fenced(at, place.unit().name()),
+                new Action.ChangeOwner(at, place.dataDirectory(), user),
+                new CureCheck.OwnedBy(at, user),
+                new Undo.NotNeeded(),
+                120));
     }
 
     /// A copy changes nothing that is there, so there is nothing to undo; it stays until somebody deletes it.

@@ -2,11 +2,13 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -67,10 +69,35 @@ public record JoinSteps(
         }
         steps.add(startStep(Risk.CHANGING));
         if (joinsAsLearner()) {
-            steps.addAll(start.settleLearner(catchUpStep()));
+            steps.addAll(start.settleLearner(catchUpStep("learner")));
             steps.add(promoteStep());
         }
         return steps;
+    }
+
+    /// Like `joinAsNewHost`, for a member that somebody else has added. A voter counts from its start, so its new data
+    /// is never taken away again.
+    public List<Step> joinAsAdded(Member added) {
+        var neverJoined = new CureCheck.NeverJoined(address(), added.id());
+        var steps = new ArrayList<>(List.of(
+                HostSteps.holdStopped(place.asHost().orElseThrow(), Risk.CHANGING, neverJoined),
+                VerifySteps.waitUntil(
+                        address().value(), "Verify that " + address() + " has no data that is needed", neverJoined, 20),
+                start.moveDataAside(suffix).forGood()));
+        steps.addAll(start.makeStartable());
+        steps.addAll(start.prepare());
+        var first = startStep(Risk.CHANGING);
+        steps.add(added.voter() ? first.sealing(address() + " votes from its start, and must keep its data") : first);
+        steps.addAll(start.settleLearner(catchUpStep(added.voter() ? "new member" : "learner")));
+        if (added.learner()) {
+            steps.add(promoteStep().sealing("etcd cannot turn a voter back into a learner"));
+        }
+        return steps;
+    }
+
+    /// Like `cleanUpSteps`, after `joinAsAdded`.
+    public List<Step> cleanUpAfterSettling() {
+        return start.cleanUp(cluster, true);
     }
 
     /// Returns what the card must say about these joins.
@@ -129,10 +156,10 @@ public record JoinSteps(
         return start.start(risk, suffix + "-joined");
     }
 
-    private Step catchUpStep() {
+    private Step catchUpStep(String role) {
         return VerifySteps.waitUntil(
                 peerUrl.toString(),
-                "Wait until the learner on " + address() + " has caught up",
+                "Wait until the " + role + " on " + address() + " has caught up",
                 new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH),
                 3600);
     }

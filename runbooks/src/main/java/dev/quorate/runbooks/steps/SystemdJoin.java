@@ -32,7 +32,9 @@ record SystemdJoin(SystemdLauncher launcher, UnitOverrides overrides, Url peerUr
 
     @Override
     public List<Step> prepare() {
-        return HostSteps.installOverride(place(), overrides, noData(), Risk.CHANGING);
+        var steps = new ArrayList<>(HostSteps.changeOwnerIfWrong(place(), Risk.CHANGING));
+        steps.addAll(HostSteps.installOverride(place(), overrides, noData(), Risk.CHANGING));
+        return steps;
     }
 
     @Override

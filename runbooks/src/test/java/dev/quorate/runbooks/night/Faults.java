@@ -120,6 +120,17 @@ final class Faults {
         judge(Optional.of(judge.read(List.of())));
     }
 
+    /// The bot does not answer for a command that nobody has advised. That of a restore may lose writes.
+    void ownCommand(String words, boolean losesData, Runnable work) {
+        inspect();
+        work.run();
+        room.note("* " + words);
+        if (losesData) {
+            judge.noteFault(Fault.Kind.LOSE_DISK.on(0));
+        }
+        judge(Optional.empty());
+    }
+
     /// Whether the cluster has changed since the answer to the night's operation.
     boolean hasStruckAfterwards() {
         return events.contains("fault at: " + Moment.AFTER);

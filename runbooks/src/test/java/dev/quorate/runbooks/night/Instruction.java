@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.night;
 
+import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,12 +14,17 @@ sealed interface Instruction {
 
     record Shell(int host, String line) implements Instruction {}
 
+    /// Copy one's own snapshot to the bot.
+    record HandOver() implements Instruction {}
+
     record BringBack(List<Integer> hosts) implements Instruction {}
 
     record RaiseQuota(int host, long bytes) implements Instruction {}
 
     /// `minor` is as in `3.5`.
     record Install(int host, String minor) implements Instruction {}
+
+    String NO_SNAPSHOT = "I have no snapshot of this cluster";
 
     String ONE_AT_A_TIME = "turn on one host at a time";
 
@@ -45,6 +51,9 @@ sealed interface Instruction {
     /// Returns the work by hand up to the first command, and that command. It ends earlier where the answer says to
     /// ask again.
     static List<Instruction> in(String answer, boolean areHostsComingBack) {
+        if (answer.contains(NO_SNAPSHOT)) {
+            return List.of(new HandOver(), new Type("restore cluster from " + SimulatedAdministrator.BACKUP));
+        }
         var choice = CHOICE.matcher(answer);
         var text =
                 choice.find() ? answer.substring(0, choice.start()) + choice.group(areHostsComingBack ? 1 : 2) : answer;

@@ -128,6 +128,9 @@ final class MemoryBot implements ChatPort.Live {
     @Override
     @SuppressWarnings("ThreadPriorityCheck")
     public void showNotice(Place place, Notice notice) {
+        if (notice instanceof Notice.Incident incident) {
+            Contradictions.findIn(incident.report()).ifPresent(this::postContradiction);
+        }
         post(notice);
         Thread.yield();
     }
@@ -158,7 +161,10 @@ final class MemoryBot implements ChatPort.Live {
                 post("run", plan, state.label(), text);
             case Notice.VoteCast vote ->
                 post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text());
-            case Notice.Refused refused -> post("refusal", "", "", refused.text());
+            case Notice.Refused refused -> {
+                Contradictions.findIn(refused).ifPresent(this::postContradiction);
+                post("refusal", "", "", refused.text());
+            }
             case Notice.Reported(_, var report, _) -> post(report);
             case Notice.HealthSeen(var run, var isHealthy, var text) -> post("health", run, word(isHealthy), text);
             case Notice.Broken(_, var text) -> post("error", "", "", text);
@@ -178,7 +184,12 @@ final class MemoryBot implements ChatPort.Live {
         }
     }
 
+    private void postContradiction(String words) {
+        post(Room.CONTRADICTION, "", "", words);
+    }
+
     private void post(Report report) {
+        Contradictions.findIn(report).ifPresent(this::postContradiction);
         var state = Optional.of(report.verdict())
                 .filter(verdict -> verdict != Report.Verdict.NONE)
                 .map(verdict -> word(verdict == Report.Verdict.HEALTHY));

@@ -14,6 +14,7 @@ import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
@@ -68,7 +69,8 @@ class MemoryStage implements Stage {
     final Time time = new Time();
     private final Clock clock = time.clock(this::stretch);
     final SimulatedCluster cluster;
-    private final SimulatedMachines machines;
+    final SimulatedMachines machines;
+    final SimulatedAdministrator administrator;
     private final HostPort hosts;
     private final Store memory = new MemoryAuditRecord().toStore();
     private final FailingStore disk = new FailingStore(memory, Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
@@ -99,6 +101,7 @@ class MemoryStage implements Stage {
                 ? new SimulatedStatefulSet(name, shape.members(), version, clock)
                 : new SimulatedCluster(name, new SimulatedCluster.Size(shape.members(), 0, 1), version, clock);
         machines = new SimulatedMachines(cluster, clock);
+        administrator = new SimulatedAdministrator(cluster, clock);
         hosts = night.task().operation() == Operation.RENEW ? new HostsWithCertificates(cluster, clock) : cluster;
         if (!shape.usesDiscovery() && !shape.isStatefulSet()) {
             machines.useStaticList();

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.night;
 import dev.quorate.runbooks.night.Night.Moment;
 import dev.quorate.runbooks.night.Night.Task;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,6 +30,8 @@ public final class Operator {
     private final Runs runs;
     private final List<String> events = new ArrayList<>();
     private final List<String> followed = new ArrayList<>();
+    /// Gives the bot the operator's own snapshot, if they have one.
+    private Runnable handOver = () -> {};
 
     private Operator(Night night, Stage stage) {
         this.night = night;
@@ -64,12 +67,39 @@ public final class Operator {
         faults.inspect();
 
         letGoneHostsReturn();
+        return toVerdict(deadEnd);
+    }
+
+    /// Types the commands of a repair by hand, and then does only what the bot says.
+    static Verdict finish(Night night, MemoryStage stage, HandRepair repair) {
+        return new Operator(night, stage).finish(stage, repair);
+    }
+
+    private Verdict finish(MemoryStage memory, HandRepair repair) {
+        var _ = ask("health");
+        for (var command : repair.commands()) {
+            faults.ownCommand(command.words(), repair.restores(), () -> command.effect().accept(memory));
+            room.readUnread();
+        }
+        handOver = memory.administrator::handOverSnapshot;
+        var deadEnd = followAdvice(Optional.empty());
+        faults.inspect();
+        var truth = stage.inspect();
+        var wanted = repair.restores()
+                ? Writes.of(Arrays.stream(memory.administrator.savedWrites()))
+                : truth.acknowledged();
+        var missing = wanted.minus(truth.served().orElse(Writes.NONE));
+        var voters = stage.hostsIfAllServe().size();
+        if (deadEnd.isEmpty() && (!missing.isEmpty() || !repair.voters().contains(voters))) {
+            return toVerdict(Optional.of("it ends with " + voters + " members, and lacks the writes " + missing));
+        }
+        return toVerdict(deadEnd);
+    }
+
+    private Verdict toVerdict(Optional<String> failure) {
         judge.excuses().forEach(excuse -> events.add("excused: " + excuse));
-        return new Verdict(
-                night,
-                Stream.concat(judge.violations().stream(), deadEnd.stream()).toList(),
-                events,
-                room.transcript());
+        var violations = Stream.of(judge.violations(), room.contradictions(), failure.stream().toList());
+        return new Verdict(night, violations.flatMap(List::stream).toList(), events, room.transcript());
     }
 
     /// People can be wrong about a host that is gone for good. Only a majority of them could serve its old data.
@@ -227,6 +257,7 @@ public final class Operator {
     private void doByHand(Instruction instruction) {
         switch (instruction) {
             case Instruction.Type _ -> {}
+            case Instruction.HandOver _ -> faults.byHand(instruction, handOver);
             case Instruction.BringBack(var hosts) -> {
                 if (areHostsComingBack()) {
                     faults.bringBack(hosts);

@@ -14,7 +14,11 @@ final class Room {
 
     private static final Duration TYPING = Duration.ofSeconds(3);
 
+    /// The kind of a line that a stage adds after it has checked an answer.
+    static final String CONTRADICTION = "contradiction";
+
     private final Stage stage;
+    private final List<String> contradictions = new ArrayList<>();
     private final List<String> transcript = new ArrayList<>();
     private String thread = "";
     private int heard;
@@ -76,6 +80,9 @@ final class Room {
                 && !line.text().contains("a helper container")
                 && (!List.of("waiting", "failed").contains(line.state())
                         || line.text().contains("runs again"));
+        if (line.kind().equals(CONTRADICTION)) {
+            contradictions.add(line.text());
+        }
         if (++heard > MOST_LINES) {
             throw new IllegalStateException("the bot does not stop talking: " + line);
         }
@@ -91,6 +98,10 @@ final class Room {
 
     void note(String text) {
         transcript.add(text);
+    }
+
+    List<String> contradictions() {
+        return contradictions;
     }
 
     List<String> transcript() {

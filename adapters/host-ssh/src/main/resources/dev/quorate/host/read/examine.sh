@@ -266,6 +266,13 @@ left_behind() { # DIRECTORY; reads etcd's log, the newest line first
     say files "$(briefly 0.5 stat -L -c '%s %n' -- "$former/member/wal")"
 }
 
+# A log in the data directory that etcd does not read. An older one is only what a move to wal-dir has left.
+misplaced_log() { # UNREAD USED
+  newest=$(briefly 0.5 ls -tdL -- "$1"/*.wal "$2"/*.wal | head -n 1)
+  [ "${newest%/*}" != "$1" ] || [ "$(briefly 0.5 readlink -m -- "$1")" = "$(briefly 0.5 readlink -m -- "$2")" ] ||
+    say files "$(briefly 0.5 stat -L -c '%s %n' -- "$newest")"
+}
+
 # Prints each USE:PATH, and the directories on the way to it, also behind links.
 with_directories() {
   for need; do
@@ -342,6 +349,7 @@ disk "$wal"
 parts WAL "$wal"
 [ -z "${QUORATE_WAL:-}" ] || parts SET_ASIDE "$wal".*
 say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"
+[ -z "${QUORATE_WAL:-}" ] || misplaced_log "$directory/member/wal" "$wal"
 # A container's paths are not the host's, and a member that listens has found its data.
 [ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
   briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \

@@ -113,8 +113,8 @@ public final class SnapshotFaultDetector implements Detector {
                 FOLDER_UNUSABLE
                         .inCluster("I cannot test or delete snapshots of " + seen.name() + ": " + why + ".")
                         .meaning("Old snapshots may fill my disk.")
-                        .curedBy(new Cure.ByHand("Check the owner and the free space of snapshots/" + seen.name()
-                                + " in the folder that holds my database."));
+                        .curedBy(new Cure.ByHand("Check the owner and the free space of "
+                                + seen.schedule().describeFolder(seen.name()) + "."));
         };
     }
 

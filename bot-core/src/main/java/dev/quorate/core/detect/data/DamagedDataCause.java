@@ -117,18 +117,21 @@ public final class DamagedDataCause implements HostCause {
 
     /// Whether the finding is about data from which etcd cannot start, not even by force.
     public static boolean barsRecovery(Finding finding) {
-        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL).contains(finding.code());
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL, MisplacedWalCause.OLD_WAL)
+                .contains(finding.code());
     }
 
     /// Also for a host that is no member of the cluster that serves now.
     public static boolean barsRecovery(ObservedHost host) {
-        return detectDamage(host).filter(DamagedDataCause::barsRecovery).isPresent();
+        return MisplacedWalCause.hasOldWal(host)
+                || detectDamage(host).filter(DamagedDataCause::barsRecovery).isPresent();
     }
 
     static boolean isOnlyWalDamaged(ObservedHost host) {
-        return detectDamage(host)
-                .filter(found -> found.code().equals(DAMAGED_WAL))
-                .isPresent();
+        return !MisplacedWalCause.hasOldWal(host)
+                && detectDamage(host)
+                        .filter(found -> found.code().equals(DAMAGED_WAL))
+                        .isPresent();
     }
 
     /// A line says nothing about files that were written after it, as by a restore.

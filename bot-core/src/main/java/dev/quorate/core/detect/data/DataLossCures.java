@@ -51,6 +51,7 @@ public record DataLossCures(ObservedHost host) {
                             .filter(Copies.Unsure.class::isInstance)
                             .isPresent();
             return finding.as(Severity.CRITICAL)
+                    .keepingStopped(List.of(host.address()))
                     .meaning("The healthy members may not have all of the cluster's data. Do not replace any member"
                             + " until you know which data is complete.")
                     .curedBy(
@@ -72,7 +73,7 @@ public record DataLossCures(ObservedHost host) {
             var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
                     ? "members without data could form a new, empty cluster."
                     : "the cluster could lose writes if a member runs with such data.";
-            return finding.meaning(
+            return finding.keepingStopped(List.of(host.address())).meaning(
                     "Starting this member would not restore the quorum safely. Keep etcd stopped on this host"
                             + (host.hasUnit(unit -> !unit.stopped())
                                     ? " (" + BotCommand.stop(host.address()) + ")"

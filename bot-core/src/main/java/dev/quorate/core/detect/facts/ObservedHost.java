@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.plan.Mask;
@@ -151,14 +152,9 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
                 .findFirst();
     }
 
-    /// The voter or learner that was added at this address and has never started, also without a quorum. A list in
-    /// which nobody has started is that of a new cluster, and says nothing about the past.
+    /// The voter or learner that was added at this address and has never started, also without a quorum.
     public Optional<Member> findUnstartedMember() {
-        var listed = seen.lastMemberList();
-        return listed.stream()
-                .filter(member -> member.isAt(address()))
-                .findFirst()
-                .filter(member -> !member.started() && listed.stream().anyMatch(Member::started));
+        return UnstartedMember.at(address(), seen).map(UnstartedMember::member);
     }
 
     /// Whether etcd should run here. If no member list is known, the configuration counts.

@@ -1,13 +1,12 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartFailures;
+import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -16,7 +15,6 @@ import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /// etcd refuses its flags, variables or configuration file.
@@ -54,7 +52,7 @@ public final class BadSettingsCause implements HostCause {
             Severity.WARNING,
             "A new member exits with \"error validating peerURLs\" or \"member count is unequal\".",
             "Its initial-cluster does not match its own name and URL, or the member list.",
-            "List exactly the cluster's members in initial-cluster.");
+            "`start member X` starts it with the right list.");
 
     private static Code newCode(String id, String symptom, String cause, String cure) {
         return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
@@ -135,23 +133,13 @@ public final class BadSettingsCause implements HostCause {
 
     /// A member that has run before has lost its data if it reads these settings again, and must not start.
     private static Optional<Finding> detectBadMemberList(ObservedHost host) {
-        var why = "its initial-cluster does not match the member list";
-        return host.quorum()
-                .filter(_ -> host.member().filter(member -> !member.started()).isPresent())
-                .map(clear -> "set initial-cluster to " + buildInitialCluster(host, clear))
-                .flatMap(edit ->
-                        new StartErrorMatcher(host).findBadSetting(JOIN_ERROR_LINE, BAD_INITIAL_CLUSTER, why, edit))
-                .map(finding -> finding.meaning("It has never joined, so it has no data to lose."));
-    }
-
-    private static String buildInitialCluster(ObservedHost host, ClusterHealth.Clear clear) {
-        var own = host.unit().map(UnitFacts::memberName).orElse("default");
-        var entries = new StringJoiner(",");
-        for (var member : clear.members()) {
-            var listedName = member.started() ? member.name() : member.id().hex();
-            var name = member.isAt(host.address()) ? own : listedName;
-            member.peerUrls().forEach(url -> entries.add(name + "=" + url));
-        }
-        return entries.toString();
+        return JoinAdvice.at(host.address(), host.seen())
+                .flatMap(join -> new StartErrorMatcher(host)
+                        .find(
+                                JOIN_ERROR_LINE,
+                                BAD_INITIAL_CLUSTER,
+                                _ -> "its initial-cluster does not match the member list",
+                                "It has never joined, so it has no data to lose.",
+                                _ -> List.of(join.cure())));
     }
 }

@@ -205,10 +205,13 @@ public final class MissingFileCause implements HostCause {
                 : Stream.of("setfacl -m u:" + host.etcdUser() + ":" + right + " " + String.join(" ", paths));
     }
 
-    /// The owner is right, or [WrongOwnerCause] would have said so.
+    /// A wrong owner is a matter for [WrongOwnerCause].
     private static Optional<Finding> detectDeniedData(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var check = "check the modes, the owners and the SELinux labels of the data directory and its parents";
+        if (WrongOwnerCause.isLeftToPlan(host)) {
+            return Optional.empty();
+        }
         return host.data()
                 .map(DataDirectory::path)
                 .flatMap(path -> errors.findHostFault(

@@ -126,7 +126,9 @@ public final class StoppedUnitCause implements HostCause {
                                 + " with its existing data."));
             case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                 switch (reason) {
-                    case DATA -> finding.meaning(why + " Keep etcd stopped on " + host.address() + ".");
+                    case DATA ->
+                        finding.meaning(why + " Keep etcd stopped on " + host.address() + ".")
+                                .keepingStopped(List.of(host.address()));
                     case SETTINGS ->
                         finding.meaning(intact + " " + why)
                                 .curedBy(remedy.cures())

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -42,6 +43,9 @@ public final class WrongOwnerCause implements HostCause {
         if (user.equals("root") || user.chars().allMatch(Character::isDigit)) {
             return Optional.empty();
         }
+        if (isLeftToPlan(host)) {
+            return Optional.empty();
+        }
         return host.data().flatMap(data -> {
             var owners = new TreeSet<>(host.symptoms().owners());
             if (data.exists() && isOwnerOnly(data.mode())) {
@@ -54,17 +58,24 @@ public final class WrongOwnerCause implements HostCause {
         });
     }
 
+    /// Without a member's log the owner is not why etcd is down, and the plan that brings new data corrects it.
+    static boolean isLeftToPlan(ObservedHost host) {
+        return !host.view().facts().wrongDataOwners().isEmpty()
+                && (!host.isMember()
+                        || !host.hasWal()
+                        || JoinAdvice.at(host.address(), host.seen()).isPresent());
+    }
+
     private static Finding toFinding(ObservedHost host, DataDirectory data, String strangers) {
         var at = host.address();
         var user = host.etcdUser();
         var summary = data.path() + " on " + at + " belongs to " + strangers + ", but etcd runs as the user " + user
                 + " and cannot write there.";
-        var finding = CODE.on(at, summary)
-                .shownBy(host.lastStart().findEvidence(DENIED_LINE))
-                .meaning("Only the owner is wrong, which is no reason to replace the member.");
+        var finding = CODE.on(at, summary).shownBy(host.lastStart().findEvidence(DENIED_LINE));
         if (host.isMember() && host.hasWal()) {
-            var words = "Change the owner back to the user " + user + ", and start the member.";
-            return finding.curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
+            var words = "Change the owner back to the user " + user + ". I then start the member, if that is safe.";
+            return finding.meaning("A wrong owner is no reason to replace the member.")
+                    .curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
         }
         var chown = "chown -R " + user + ": " + data.path();
         return finding.curedBy(new HostCures(host).repairByHand("change the owner of the directory to " + user, chown));

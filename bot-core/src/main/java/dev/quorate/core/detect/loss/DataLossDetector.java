@@ -115,6 +115,7 @@ public final class DataLossDetector implements Detector {
                         .curedBy(adviseSetAside(host, copies))
                 : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
                                 + ", and do not replace or remove any member.")
+                        .keepingStopped(List.of(host))
                         .curedBy(adviseRecovery(host, copies.seen()));
     }
 

@@ -108,6 +108,7 @@ public final class SplitClusterDetector implements Detector {
                 : "";
         return SPLIT.inCluster("etcd on " + hosts + " is no member, and runs as a separate cluster.")
                 .shownBy(describeSides(split, seen))
+                .keepingStopped(stray.hosts())
                 .meaning(cause + "The cluster itself needs no recovery: "
                         + stray.health().quorum().tally() + ". What clients write to " + hosts + " does not reach it.")
                 .curedBy(

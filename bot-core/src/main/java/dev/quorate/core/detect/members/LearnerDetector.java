@@ -38,7 +38,7 @@ public final class LearnerDetector implements Detector {
             Severity.WARNING,
             "A promotion fails with `can only promote a learner member which is in sync`.",
             "The learner is down, has never started, or still receives data.",
-            "Wait if it is catching up. Otherwise `remove member X`.");
+            "Wait if it is catching up. `start member X` joins one that has never started. Otherwise `remove member X`.");
 
     @Override
     public List<Code> codes() {
@@ -64,13 +64,18 @@ public final class LearnerDetector implements Detector {
         var remove = BotCommand.remove(learner.id());
         if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             var state = learner.started() ? " is down." : " was added and has never started.";
-            return NOT_IN_SYNC
+            var finding = NOT_IN_SYNC
                     .on(at, "The learner at " + at + state)
                     .shownBy(Clue.read(
                             seen.at(), "The member list has learner " + learner.id() + " at " + url + ": " + why + "."))
-                    .meaning(IMPACT)
-                    .curedBy(new Cure.Command(
-                            "If nobody is working on it, remove it. This does not affect the quorum:", remove));
+                    .meaning(IMPACT);
+            var join = JoinAdvice.at(at, seen);
+            if (join.isPresent()) {
+                var instead = new Cure.Command("If nobody needs it, remove it instead.", remove, Cure.Turn.INSTEAD);
+                return finding.shownBy(join.get().evidence()).curedBy(join.get().cure(), instead);
+            }
+            return finding.curedBy(new Cure.Command(
+                    "If nobody is working on it, remove it. This does not affect the quorum:", remove));
         }
         var caughtUp = new ClusterCheck.CaughtUp(url, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
         if (caughtUp instanceof Verdict.Not(var why, _)) {

@@ -18,7 +18,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A voter was added and has never started. It counts for the quorum from the moment of the add.
@@ -30,7 +30,7 @@ public final class UnstartedMemberDetector implements Detector {
             Severity.WARNING,
             "`member list` shows an unstarted member, and adding a member fails with `unhealthy" + " cluster`.",
             "Somebody ran `member add`, and etcd never started there, or the peer URL is wrong.",
-            "`remove member X`, then `add member`.");
+            "`start member X` lets it join. `remove member X` removes the entry.");
 
     static final Code COSTS_QUORUM = new Code(
             "add-cost-the-quorum",
@@ -38,7 +38,7 @@ public final class UnstartedMemberDetector implements Detector {
             Severity.CRITICAL,
             "The cluster stopped right after `member add`.",
             "The new voter counts toward the quorum and has never started.",
-            "Start it. If that is impossible, `recover cluster from X`.");
+            "`start member X` lets it join. If that is impossible, `recover cluster from X`.");
 
     @Override
     public List<Code> codes() {
@@ -72,20 +72,28 @@ public final class UnstartedMemberDetector implements Detector {
 
     private static Finding findingWithQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var at = new Address(member.where());
+        var finding = toFinding(UNSTARTED, member, seen)
+                .meaning("It counts toward the quorum, but cannot vote. So only "
+                        + clear.quorum().tally() + ", and no other member can be added.");
+        var join = findJoin(member, seen);
+        if (join.isPresent()) {
+            var remove = new Cure.Command(
+                    "If it should not be a member, remove the entry instead.",
+                    BotCommand.remove(member.id()),
+                    Cure.Turn.INSTEAD);
+            return finding.curedBy(join.get().cure(), remove);
+        }
         var words = peerUrlUsesClientPort(member, seen)
                 ? "Remove the entry. It has no data:"
                 : "If nobody is starting it right now, remove the entry. It has no data:";
-        var finding = toFinding(UNSTARTED, member, seen)
-                .meaning("It counts toward the quorum, but cannot vote. So only "
-                        + clear.quorum().tally() + ", and no other member can be added.")
-                .curedBy(new Cure.Command(words, BotCommand.remove(member.id())));
         var isTaken = clear.members().stream().anyMatch(other -> !other.equals(member) && other.isAt(at));
         var add = seen.unit(at).stream()
                 .map(HostView.UnitFacts::memberName)
                 .filter(name -> Address.isValid(name) && !isTaken)
                 .map(name ->
                         new Cure.Command("Then add the host, if it should be a member:", BotCommand.add(name, at)));
-        return finding.curedBy(add.toList());
+        return finding.curedBy(new Cure.Command(words, BotCommand.remove(member.id())))
+                .curedBy(add.toList());
     }
 
     private static List<Finding> detectWithoutQuorum(ClusterState seen) {
@@ -108,27 +116,23 @@ public final class UnstartedMemberDetector implements Detector {
                     var finding = toFinding(isCause ? COSTS_QUORUM : UNSTARTED, member, seen)
                             .meaning("It counts toward the quorum, so " + (voters / 2 + 1) + " of " + voters
                                     + " members must be up. Without a quorum it cannot be removed.");
-                    var mildest = peerUrlUsesClientPort(member, seen)
-                            ? finding
-                            : finding.curedBy(adviseStart(member, listed));
+                    var mildest = finding.curedBy(adviseStart(member, listed, seen));
                     return isCause && isHopeless ? mildest.curedBy(adviseRecovery(up)) : mildest;
                 })
                 .toList();
     }
 
-    /// etcd compares only the URLs of the list, and finds itself in it by its name.
-    private static Cure adviseStart(Member member, List<Member> listed) {
-        var seats = listed.stream()
-                .flatMap(one -> one.peerUrls().stream()
-                        .map(url -> (one.equals(member) ? "new" : one.id().hex()) + "=" + url))
-                .collect(Collectors.joining(","));
-        return new Cure.ByHand(
-                "If " + member.where()
-                        + " exists, start etcd there with an empty data directory and these settings. This loses"
-                        + " no data.",
-                "ETCD_NAME=new",
-                "ETCD_INITIAL_CLUSTER=" + seats,
-                "ETCD_INITIAL_CLUSTER_STATE=existing");
+    private static List<Cure> adviseStart(Member member, List<Member> listed, ClusterState seen) {
+        if (peerUrlUsesClientPort(member, seen)) {
+            return List.of();
+        }
+        return findJoin(member, seen)
+                .map(join -> List.<Cure>of(join.cure()))
+                .orElseGet(() -> JoinAdvice.adviseWithoutPlan(member, listed, seen));
+    }
+
+    private static Optional<JoinAdvice> findJoin(Member member, ClusterState seen) {
+        return peerUrlUsesClientPort(member, seen) ? Optional.empty() : JoinAdvice.at(member.address(), seen);
     }
 
     private static Cure adviseRecovery(List<EndpointView.Answered> up) {
@@ -145,7 +149,8 @@ public final class UnstartedMemberDetector implements Detector {
         var url = member.peerUrls().getFirst();
         var hint = peerUrlUsesClientPort(member, seen) ? " Its peer URL has the client port, " + url.port() + "." : "";
         return code.on(url.address(), "A member was added at " + member.where() + " and has never started." + hint)
-                .shownBy(Clue.read(seen.at(), "The member list has " + member.id() + " at " + url + " as unstarted."));
+                .shownBy(Clue.read(seen.at(), "The member list has " + member.id() + " at " + url + " as unstarted."))
+                .shownBy(findJoin(member, seen).map(JoinAdvice::evidence).orElse(List.of()));
     }
 
     private static boolean peerUrlUsesClientPort(Member member, ClusterState seen) {

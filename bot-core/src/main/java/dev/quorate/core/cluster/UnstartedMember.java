@@ -1,0 +1,93 @@
+package dev.quorate.core.cluster;
+
+import java.util.ArrayList;
+import java.util.Optional;
+
+/// A voter or a learner that somebody has added, and that has never joined. It has acknowledged nothing, so it may
+/// start without data under the id that the member list gives it.
+public record UnstartedMember(ClusterState seen, Address host, Member member) {
+    /// What its host has in etcd's data directory.
+    public enum Data {
+        /// No log.
+        NONE,
+        /// A log without keys, which a start with the wrong settings has made.
+        EMPTY,
+        /// An earlier member's, and the cluster has all of it.
+        OBSOLETE,
+        /// Data that may be needed, or that was not read.
+        OTHER
+    }
+
+    /// Works without a quorum too. A list in which nobody has started is that of a new cluster, and says nothing about
+    /// the past.
+    public static Optional<UnstartedMember> at(Address host, ClusterState seen) {
+        var listed = withoutEmptyClusterOn(host, seen).lastMemberList();
+        var here = listed.stream().filter(member -> member.isAt(host)).toList();
+        return here.size() == 1 && !here.getFirst().started() && listed.stream().anyMatch(Member::started)
+                ? Optional.of(new UnstartedMember(seen, host, here.getFirst()))
+                : Optional.empty();
+    }
+
+    /// Returns the observation without the answer of an empty cluster that etcd has founded on the member's host.
+    public ClusterState rest() {
+        return withoutEmptyClusterOn(host, seen);
+    }
+
+    private static ClusterState withoutEmptyClusterOn(Address host, ClusterState seen) {
+        var views = new ArrayList<>(seen.endpoints());
+        views.replaceAll(view -> view.endpoint().address().equals(host) && isEmptyAndAlone(view)
+                ? new EndpointView.Silent(
+                        view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs an empty cluster")
+                : view);
+        return seen.health() instanceof ClusterHealth.Blind ? seen.with(views) : seen;
+    }
+
+    private static boolean isEmptyAndAlone(EndpointView view) {
+        return view instanceof EndpointView.Answered answered
+                && answered.reading() instanceof EndpointView.Current(var revision, var members, _)
+                && revision == 1
+                && members.size() == 1;
+    }
+
+    /// Whether a plan may move aside what the host has, and start the member.
+    public boolean canJoin() {
+        return seen.unit(host).isPresent() && data() != Data.OTHER;
+    }
+
+    public Data data() {
+        var data = seen.data(host).orElse(null);
+        if (data == null || data.hasProxy()) {
+            return Data.OTHER;
+        }
+        if (data.wal().isEmpty()) {
+            return Data.NONE;
+        }
+        var isEmpty = Copy.on(host, seen).filter(Copy::isEmpty).isPresent();
+        if (data.wal().get().member().equals(member.id())) {
+            // With an entry of a leader it may have been counted, and while it runs it may be receiving the data.
+            var isUnused = data.end().filter(end -> end.term() <= 1).isPresent()
+                    && seen.unit(host).filter(HostView.UnitFacts::running).isEmpty();
+            return isEmpty && isUnused ? Data.EMPTY : Data.OTHER;
+        }
+        if (isEmpty) {
+            return Data.EMPTY;
+        }
+        return isCovered(data.wal().get()) ? Data.OBSOLETE : Data.OTHER;
+    }
+
+    private boolean isCovered(HostView.WalIdentity log) {
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            return log.cluster().equals(health.id())
+                    ? health.member(log.member()).isEmpty()
+                            && new Copies(seen, health).standing(host) instanceof Copies.Covered
+                    : seen.holdsOutdatedLog(host) || Stray.isCovered(seen, health, host);
+        }
+        var own = Copy.on(host, seen).filter(copy -> copy.end().isPresent());
+        return own.isPresent()
+                && seen.lineage().continuity().openBreak().isEmpty()
+                && seen.lastMemberList().stream().noneMatch(one -> one.id().equals(log.member()))
+                && seen.answered().stream()
+                        .filter(view -> view.status().clusterId().equals(log.cluster()))
+                        .anyMatch(view -> Copy.of(view.status(), seen.lineage()).isAheadOf(own.get()));
+    }
+}

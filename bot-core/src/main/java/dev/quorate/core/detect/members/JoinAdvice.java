@@ -1,0 +1,121 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.UnstartedMember;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.data.RebootstrappedCluster;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What is said of a voter or a learner that was added and has never joined: why its start has failed, and the cure.
+public record JoinAdvice(UnstartedMember unstarted) {
+    /// Empty unless a plan can join the member on this host as it is.
+    public static Optional<JoinAdvice> at(Address host, ClusterState seen) {
+        return UnstartedMember.at(host, seen)
+                .filter(found -> found.canJoin() && !RebootstrappedCluster.isUnstartedFounder(found.member(), seen))
+                .map(JoinAdvice::new);
+    }
+
+    public Cure.Command cure() {
+        var host = unstarted.host();
+        var aside = unstarted.data() == UnstartedMember.Data.NONE ? "" : " I move the old files aside first.";
+        return new Cure.Command(
+                "Let " + host + " join. I start etcd there once with the right member list, so you need not edit its"
+                        + " settings." + aside + " This loses no data.",
+                BotCommand.start(host));
+    }
+
+    /// etcd's last words there, and what is wrong with its data or its settings.
+    List<Clue> evidence() {
+        var host = ObservedHost.at(unstarted.host(), unstarted.seen()).orElseThrow();
+        var fatal = FatalLine.in(host.lastStart().lines()).map(Clue::logged);
+        var faults = Stream.concat(describeData().stream(), describeSettings(host).stream());
+        return Stream.concat(fatal.stream(), faults.map(host::evidence)).toList();
+    }
+
+    private Optional<String> describeData() {
+        var isOwn = unstarted.seen().wal(unstarted.host()).stream()
+                .allMatch(log -> log.member().equals(unstarted.member().id()));
+        if (isOwn) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                unstarted.data() == UnstartedMember.Data.EMPTY
+                        ? "etcd has founded an empty cluster of its own there."
+                        : "Its data directory still has the data of an earlier member.");
+    }
+
+    private List<String> describeSettings(ObservedHost host) {
+        var unit = host.unit().orElseThrow();
+        var faults = new ArrayList<String>();
+        if (!unit.setting("ETCD_INITIAL_CLUSTER_STATE").equals(Optional.of("existing"))) {
+            faults.add("Its initial-cluster-state is not \"existing\".");
+        }
+        var given = Stream.of(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))
+                .flatMap(seat -> Url.parse(seat.substring(seat.indexOf('=') + 1).strip()).stream())
+                .collect(Collectors.toSet());
+        var listed = unstarted.rest().lastMemberList().stream()
+                .flatMap(member -> member.peerUrls().stream())
+                .collect(Collectors.toSet());
+        if (!given.equals(listed)) {
+            faults.add("Its initial-cluster does not match the member list.");
+        }
+        return faults;
+    }
+
+    /// For a host on which no plan can work now.
+    static List<Cure> adviseWithoutPlan(Member member, List<Member> listed, ClusterState seen) {
+        var host = member.address();
+        var view = seen.host(host).orElse(null);
+        var hasLogin = seen.hosts().stream().anyMatch(other -> other.unit().isPresent());
+        var lead = "If " + host + " exists, I can let it join without any loss of data. ";
+        if (!hasLogin) {
+            return adviseSettings(member, listed);
+        }
+        return switch (view) {
+            case null ->
+                List.of(new Cure.ByHand(lead + "Add it to the cluster's `hosts` in my configuration, and run"
+                        + " `systemctl reload quorate` on my machine."));
+            case HostView.Unreached away ->
+                List.of(new Cure.ByHand(lead + "But I cannot work there: " + away.why() + ". " + away.instead()));
+            case HostView.Reached reached ->
+                reached.facts().owner() instanceof HostView.Nobody
+                        ? List.of(new Cure.ByHand(lead + "Install etcd and its unit there, without starting it."))
+                        : List.of();
+        };
+    }
+
+    /// etcd compares only the URLs of the list, and finds itself in it by its name. With a configuration file, it
+    /// ignores flags and variables.
+    private static List<Cure> adviseSettings(Member member, List<Member> listed) {
+        var name = member.where();
+        var seats = listed.stream()
+                .flatMap(one -> one.peerUrls().stream().map(url -> (one.equals(member) ? name : one.name()) + "=" + url))
+                .collect(Collectors.joining(","));
+        return List.of(
+                new Cure.ByHand(
+                        "If " + name + " exists, start etcd there with an empty data directory. This loses no data. I"
+                                + " cannot see its settings. If it runs with --config-file, replace these keys in that"
+                                + " file:",
+                        "name: \"" + name + "\"",
+                        "initial-cluster: \"" + seats + "\"",
+                        "initial-cluster-state: existing"),
+                new Cure.ByHand(
+                        "Otherwise replace these variables in its unit or its environment file, or the flags of the"
+                                + " same names:",
+                        "ETCD_NAME=" + name,
+                        "ETCD_INITIAL_CLUSTER=" + seats,
+                        "ETCD_INITIAL_CLUSTER_STATE=existing"));
+    }
+}
