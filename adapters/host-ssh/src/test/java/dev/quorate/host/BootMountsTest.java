@@ -184,7 +184,8 @@ final class BootMountsTest {
         assertThat(atBoot().outcome()).isEqualTo(Outcome.MOUNTED);
 
         writeFstab("UUID=n3w DATA ext4 defaults");
-        var dropIn = Files.createDirectory(etc.resolve("systemd/system/data.mount.d")).resolve("disk.conf");
+        var dropIn = Files.createDirectory(etc.resolve("systemd/system/data.mount.d"))
+                .resolve("disk.conf");
         Files.writeString(dropIn, "[Mount]\nWhat=/dev/sdb1\n");
         assertThat(atBoot())
                 .isEqualTo(new MountAtBoot(
@@ -236,10 +237,19 @@ final class BootMountsTest {
     /// `what` is SOURCE TYPE ROOT.
     private void mount(Path place, String what) {
         var words = List.of(what.split(" ", -1));
-        var device = words.getFirst().equals("/dev/sda1") ? "8:1" : "8:" + (2 + (words.getFirst().hashCode() & 127));
+        var device = words.getFirst().equals("/dev/sda1")
+                ? "8:1"
+                : "8:" + (2 + (words.getFirst().hashCode() & 127));
         var options = words.get(1).equals("btrfs") ? "rw,subvolid=256,subvol=" + words.get(2) : "rw";
         mountTable += "%d 1 %s %s %s rw - %s %s %s\n"
-                .formatted(mountTable.lines().count() + 1, device, words.get(2), place, words.get(1), words.getFirst(), options);
+                .formatted(
+                        mountTable.lines().count() + 1,
+                        device,
+                        words.get(2),
+                        place,
+                        words.get(1),
+                        words.getFirst(),
+                        options);
     }
 
     private void writeFstab(String lines) throws IOException {

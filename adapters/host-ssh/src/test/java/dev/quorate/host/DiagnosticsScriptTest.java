@@ -82,11 +82,7 @@ final class DiagnosticsScriptTest {
 
     @Test
     void what_decides_the_next_boot_is_read() {
-        var boot = exam(
-                        "kubelet-enabled",
-                        "disabled",
-                        "failures",
-                        "103.500000 node2 etcd[7]: password=hunter2hunter2")
+        var boot = exam("kubelet-enabled", "disabled", "failures", "103.500000 node2 etcd[7]: password=hunter2hunter2")
                 .boot();
 
         assertThat(boot.isKubeletDisabled()).isTrue();

@@ -105,7 +105,8 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         var approvers = approvals.stream().map(Vote::voterLabel).distinct().toList();
         var approved = approvals.isEmpty()
                 ? "it started at " + Utc.clock(run.permitted())
-                : Amounts.list(approvers) + " approved it at " + Utc.clock(approvals.getLast().at());
+                : Amounts.list(approvers) + " approved it at "
+                        + Utc.clock(approvals.getLast().at());
         return asked + ", and " + approved + ". " + describeOutcome();
     }
 

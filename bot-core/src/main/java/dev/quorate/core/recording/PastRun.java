@@ -66,6 +66,7 @@ record PastRun(
     /// `begun` are the hosts that it keeps stopped on request. On the `ended` ones, it has tried to start etcd or to
     /// set its data aside.
     record Stops(Map<Address, PlannedStop> begun, Set<Address> ended) {}
+
     enum Kind {
         ORDINARY,
         RECOVERY,

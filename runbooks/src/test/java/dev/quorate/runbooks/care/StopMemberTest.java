@@ -63,8 +63,7 @@ final class StopMemberTest {
 
         assertThat(bot.kinds()).startsWith("MoveLeader StopMember LockStart UnmaskAndReload");
         assertThat(unitOn(leader).running()).isFalse();
-        assertThat(bot.answer("alice", "diagnose"))
-                .contains("because alice asked for that", "start member " + host);
+        assertThat(bot.answer("alice", "diagnose")).contains("because alice asked for that", "start member " + host);
         assertThat(bot.refusal("alice", "stop member " + host)).contains("stopped already");
 
         carryOut("start member " + host);

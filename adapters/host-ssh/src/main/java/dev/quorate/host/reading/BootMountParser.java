@@ -76,7 +76,8 @@ record BootMountParser(String mountPoint, ScriptOutput facts) {
         var correction = disk.toSettings(entry)
                 .filter(_ -> outcome != Outcome.UNCONFIRMED)
                 .map(settings -> toLines(settings, file))
-                .filter(lines -> lines.stream().allMatch(PLAIN.asMatchPredicate().and(line -> !line.contains("\\"))));
+                .filter(lines ->
+                        lines.stream().allMatch(PLAIN.asMatchPredicate().and(line -> !line.contains("\\"))));
         return new MountAtBoot(
                 outcome,
                 clean(file),
@@ -101,7 +102,8 @@ record BootMountParser(String mountPoint, ScriptOutput facts) {
             return List.of("What=" + what, "Type=" + settings.type(), "Options=" + settings.options());
         }
         var fsckPass = settings.type().startsWith("ext") ? "2" : "0";
-        return List.of(String.join(" ", settings.source(), mountPoint, settings.type(), settings.options(), "0", fsckPass));
+        return List.of(
+                String.join(" ", settings.source(), mountPoint, settings.type(), settings.options(), "0", fsckPass));
     }
 
     private Optional<MountEntry> findEntry(String key) {

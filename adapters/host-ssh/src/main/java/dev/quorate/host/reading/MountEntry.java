@@ -29,7 +29,8 @@ record MountEntry(String file, int line, String source, String type, List<String
     /// Whether this line of /etc/fstab makes a boot mount it, at once or at the first access.
     boolean isAutomatic() {
         return options.lastIndexOf("noauto") <= options.lastIndexOf("auto")
-                || options.stream().anyMatch(option -> option.matches("x-systemd\\.(automount|(wanted|required)-by=.*)"));
+                || options.stream()
+                        .anyMatch(option -> option.matches("x-systemd\\.(automount|(wanted|required)-by=.*)"));
     }
 
     Optional<String> option(String name) {

@@ -43,7 +43,11 @@ record MountedDisk(String source, String type, String root, List<String> options
         var words = List.of(facts.text("mounted").split(" ", -1));
         return words.size() == 4
                 ? Optional.of(new MountedDisk(
-                        words.get(0), words.get(1), words.get(2), List.of(words.get(3).split(",", -1)), facts))
+                        words.get(0),
+                        words.get(1),
+                        words.get(2),
+                        List.of(words.get(3).split(",", -1)),
+                        facts))
                 : Optional.empty();
     }
 
@@ -92,10 +96,10 @@ record MountedDisk(String source, String type, String root, List<String> options
 
     private Outcome compareTag(Device own, String tag, String value) {
         var column = TAGS.indexOf(tag.toUpperCase(Locale.ROOT));
-        var named = listDevices()
-                .stream()
+        var named = listDevices().stream()
                 // The disks of a RAID and the paths of a multipath device have other types.
-                .filter(device -> device.tags().get(column).equals(value) && !device.type().endsWith("_member"))
+                .filter(device -> device.tags().get(column).equals(value)
+                        && !device.type().endsWith("_member"))
                 .map(Device::fileSystem)
                 .distinct()
                 .toList();
@@ -144,7 +148,9 @@ record MountedDisk(String source, String type, String root, List<String> options
         if (isBind() && !facts.text("origin").isEmpty()) {
             return facts.text("origin");
         }
-        return source + (root.equals("/") ? "" : "[" + root + "]") + (source.startsWith("/dev/") ? " (" + type + ")" : "");
+        return source
+                + (root.equals("/") ? "" : "[" + root + "]")
+                + (source.startsWith("/dev/") ? " (" + type + ")" : "");
     }
 
     /// Keeps the options of the `old` entry that still fit. Empty for a network file system, whose options may be
@@ -190,7 +196,8 @@ record MountedDisk(String source, String type, String root, List<String> options
     /// Without udev or access to the device, lsblk has no type and no tags.
     private Optional<Device> findDevice(String path) {
         return listDevices().stream()
-                .filter(device -> path.equals("/dev/" + device.name()) && !device.type().isEmpty())
+                .filter(device ->
+                        path.equals("/dev/" + device.name()) && !device.type().isEmpty())
                 .findFirst();
     }
 

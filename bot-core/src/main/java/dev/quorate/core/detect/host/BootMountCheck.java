@@ -42,11 +42,14 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
         var read = host.bootFacts().mounts();
         var unread = host.disks().stream()
                 .filter(disk -> !disk.mountPoint().equals("/"))
-                .filter(disk -> read.stream().noneMatch(mount -> mount.mountPoint().equals(disk.mountPoint())))
+                .filter(disk ->
+                        read.stream().noneMatch(mount -> mount.mountPoint().equals(disk.mountPoint())))
                 .map(disk -> new BootFacts.Mount(disk.mountPoint(), Instant.EPOCH, MountAtBoot.of(Outcome.NOT_READ)));
         var isInMemory = host.disks().stream().anyMatch(NextBootDetector::isInMemory);
         return Stream.concat(read.stream(), unread)
-                .filter(mount -> !mount.isConfigured() && !isInMemory && host.view().pod().isEmpty())
+                .filter(mount -> !mount.isConfigured()
+                        && !isInMemory
+                        && host.view().pod().isEmpty())
                 .map(mount -> new BootMountCheck(host, mount))
                 .sorted(Comparator.comparing(fault -> !fault.isCertain()));
     }
@@ -57,8 +60,7 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
 
     /// Whether to tell people who have not asked about a reboot.
     boolean isWorthTelling() {
-        return isCertain()
-                || (entry().line() == 0 && wasMountedAfter(PERHAPS_BY_HAND_AFTER));
+        return isCertain() || (entry().line() == 0 && wasMountedAfter(PERHAPS_BY_HAND_AFTER));
     }
 
     public Finding toFinding() {
@@ -128,7 +130,8 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
         var repairs = new ArrayList<Cure>();
         if (entry.correction().isEmpty()) {
             repairs.add(new Cure.ByHand(
-                    on + "make sure that " + entry.file() + " mounts this disk at every boot. This command shows the disk.",
+                    on + "make sure that " + entry.file()
+                            + " mounts this disk at every boot. This command shows the disk.",
                     "findmnt -o SOURCE,UUID,FSTYPE,TARGET -T " + ShellWords.quote(mount.mountPoint())));
         } else {
             repairs.add(new Cure.ByHand(on + describeEdit(), entry.correction()));
@@ -140,7 +143,8 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
     private String describeEdit() {
         var entry = entry();
         if (entry.line() == 0) {
-            return "add this line to " + entry.file() + (isCertain() ? ":" : ", unless a script mounts the disk at every boot:");
+            return "add this line to " + entry.file()
+                    + (isCertain() ? ":" : ", unless a script mounts the disk at every boot:");
         }
         return entry.isInFstab()
                 ? "replace line " + entry.line() + " of " + entry.file() + " with this one:"

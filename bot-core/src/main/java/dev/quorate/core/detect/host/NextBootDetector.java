@@ -51,7 +51,13 @@ public final class NextBootDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(NOT_ENABLED, DATA_IN_MEMORY, BootMountCheck.MOUNTED_BY_HAND, BootMountCheck.OTHER_DISK, BootMountCheck.UNKNOWN, BOOT_RACE);
+        return List.of(
+                NOT_ENABLED,
+                DATA_IN_MEMORY,
+                BootMountCheck.MOUNTED_BY_HAND,
+                BootMountCheck.OTHER_DISK,
+                BootMountCheck.UNKNOWN,
+                BOOT_RACE);
     }
 
     @Override
@@ -61,7 +67,10 @@ public final class NextBootDetector implements Detector {
                 .flatMap(host -> Stream.of(
                         detectNotEnabled(host),
                         detectDataInMemory(host),
-                        BootMountCheck.listFaults(host).filter(BootMountCheck::isWorthTelling).findFirst().map(BootMountCheck::toFinding),
+                        BootMountCheck.listFaults(host)
+                                .filter(BootMountCheck::isWorthTelling)
+                                .findFirst()
+                                .map(BootMountCheck::toFinding),
                         detectBootRace(host)))
                 .flatMap(Optional::stream)
                 .toList();

@@ -51,7 +51,8 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
                     .forEach(reasons::add);
             if (mayBeUp(observed, unit) || !staysDown(observed, unit)) {
                 reasons.addAll(judgeMounts(observed));
-                var isUnread = observed.disks().isEmpty() && observed.view().pod().isEmpty();
+                var isUnread =
+                        observed.disks().isEmpty() && observed.view().pod().isEmpty();
                 if (isUnread && reasons.stream().noneMatch(StartUnchecked.class::isInstance)) {
                     reasons.add(new StartUnchecked(Gap.DISK_UNKNOWN));
                 }

@@ -154,7 +154,8 @@ final class ReturningCausesTest {
 
         mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(200), false));
         assertThat(only("boot-mount-unknown").summary()).contains("I cannot tell", "no line in /etc/fstab");
-        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START)).isFalse();
+        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START))
+                .isFalse();
     }
 
     @Test
@@ -171,7 +172,8 @@ final class ReturningCausesTest {
                         line,
                         "systemctl daemon-reload")
                 .endsWith("Then ask me `check reboot 10.0.1.2`.");
-        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START)).isTrue();
+        assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START))
+                .isTrue();
     }
 
     @Test

@@ -175,7 +175,8 @@ final class RebootGateTest {
     @Test
     void a_key_that_does_not_match_is_an_objection_and_one_that_was_not_tried_is_a_missing_fact() {
         var lack = new StartTrial.Lack(StartTrial.Kind.FILE, "the key belongs to another certificate", "Put it back.");
-        assertThat(objections(new Ward().examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(lack), List.of())))))
+        assertThat(objections(new Ward()
+                        .examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(lack), List.of())))))
                 .containsExactly(WOULD_NOT_START);
         assertThat(objections(new Ward()
                         .examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(), List.of("Too slow."))))))
@@ -202,7 +203,8 @@ final class RebootGateTest {
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs"))).containsExactly(DATA_IN_MEMORY);
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs[/etcd]"))).containsExactly(DATA_IN_MEMORY);
         assertThat(objections(onDisk("/var/lib/etcd2", "/dev/sdb1"))).containsExactly(SEPARATE_DISK);
-        assertThat(objections(new Ward().examined(2, exam -> exam.with(PASSED)))).containsExactly(START_UNCHECKED);
+        assertThat(objections(new Ward().examined(2, exam -> exam.with(PASSED))))
+                .containsExactly(START_UNCHECKED);
         assertThat(judge(onDisk("/", "/dev/sda1")).has(SEPARATE_DISK)).isFalse();
     }
 
