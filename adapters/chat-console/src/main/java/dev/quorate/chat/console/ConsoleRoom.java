@@ -1,6 +1,9 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -11,13 +14,17 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /// A room: who is in it, its last lines, and the cards that are open. Everybody in it gets every line, in
 /// one order.
@@ -33,6 +40,10 @@ final class ConsoleRoom {
     private final Deque<RoomLine> backlog = new ArrayDeque<>();
     private final SequencedMap<RunId, OpenCard> open = new LinkedHashMap<>();
     private final SequencedSet<RunId> shownRuns = new LinkedHashSet<>();
+
+    /// The findings that each open notice of the watch has shown last, by its id.
+    private final Map<String, Set<ShownFinding>> shownFindings = new HashMap<>();
+
     private final List<SendQueue> clientQueues = new ArrayList<>();
 
     /// An open card and the line number of its first copy. It is serialized only for clients that join, because nobody
@@ -42,6 +53,9 @@ final class ConsoleRoom {
             return RoomLine.of(number, card.toPlanJson()).json();
         }
     }
+
+    /// A call that cannot wait for the hosts has its findings without their cures.
+    private record ShownFinding(Code code, Subject subject, boolean hasCure) {}
 
     ConsoleRoom(LongSupplier lineNumbers, Optional<WebPageAddress> page) {
         this.page = page;
@@ -53,6 +67,8 @@ final class ConsoleRoom {
         if (notice instanceof Notice.CardShown(var card)) {
             json.render(notice, markShown(card.run())).forEach(this::broadcast);
             trackOpenCard(card, new CardJson(card, json));
+        } else if (notice instanceof Notice.Incident incident) {
+            json.render(notice, markShown(incident)).forEach(this::broadcast);
         } else {
             json.render(notice, false).forEach(line -> broadcast(addPodName(line)));
         }
@@ -103,6 +119,19 @@ final class ConsoleRoom {
             shownRuns.removeFirst();
         }
         return isNew;
+    }
+
+    /// Returns whether the notice has a finding that its last version lacked.
+    private boolean markShown(Notice.Incident incident) {
+        var findings = incident.report().findings().stream()
+                .filter(Finding::matters)
+                .map(one -> new ShownFinding(one.code(), one.subject(), !one.cures().isEmpty()))
+                .collect(Collectors.toSet());
+        var before = switch (incident.stage()) {
+            case BEGUN, CHANGED -> shownFindings.put(incident.id(), findings);
+            case REPLACED, OVER -> shownFindings.remove(incident.id());
+        };
+        return before == null || !before.containsAll(findings);
     }
 
     /// Keeps an open card's newest copy at the position of its first, so that a busy room still shows it.

@@ -23,7 +23,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
         this(at, place, Optional.empty());
     }
 
-    /// `first`: the card of this run was not shown in this room before.
+    /// `first`: the card of this run, or a finding of this incident, was not shown in this room before.
     public List<ObjectNode> render(Notice notice, boolean first) {
         return switch (notice) {
             case Notice.CardShown(var card) -> {
@@ -44,7 +44,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
             case Notice.HealthSeen health -> List.of(healthJson(health));
             case Notice.Reported(var run, var report, _) ->
                 List.of(FindingsJson.add(reportJson(run, report), report));
-            case Notice.Incident incident -> List.of(incidentJson(incident));
+            case Notice.Incident incident -> List.of(incidentJson(incident, first));
             case Notice.Answered(var text, _) ->
                 List.of(textFields("answer", text).node());
             case Notice.QuorumShown _ -> render(new Notice.Answered(notice.text()), first);
@@ -82,8 +82,8 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
         return FindingsJson.add(node, refused.findings());
     }
 
-    /// A terminal cannot edit, so a change is its first line only.
-    private ObjectNode incidentJson(Notice.Incident incident) {
+    /// A terminal cannot edit, so a change is its first line only, unless it has a new finding.
+    private ObjectNode incidentJson(Notice.Incident incident, boolean hasNewFinding) {
         var report = incident.report();
         var begins = incident.stage() == Notice.Incident.Stage.BEGUN;
         var calling =
@@ -98,8 +98,11 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
                 .node();
         switch (incident.stage()) {
             case BEGUN, OVER -> {}
-            case CHANGED ->
-                line.put(ConsoleProtocol.BRIEF_FIELD, report.rows().getFirst().text());
+            case CHANGED -> {
+                if (!hasNewFinding) {
+                    line.put(ConsoleProtocol.BRIEF_FIELD, report.rows().getFirst().text());
+                }
+            }
             case REPLACED -> line.put(ConsoleProtocol.BRIEF_FIELD, "");
         }
         return FindingsJson.add(line, report);

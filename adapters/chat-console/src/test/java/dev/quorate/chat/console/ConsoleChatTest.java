@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.detect.data.WipedDataCause;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -267,6 +269,28 @@ final class ConsoleChatTest {
             rawClient.send("{\"say\":\"health\"}");
             assertThat(fixture.nextReceived().text()).isEqualTo("health");
         }
+    }
+
+    @Test
+    void a_cause_that_comes_after_the_call_is_printed_whole_and_only_once() throws Exception {
+        var headline = Report.Row.headline("prod is degraded.");
+        var cause = WipedDataCause.DATA_WIPED.on(new Address("10.0.1.2"), "Its data is gone.");
+        var explained =
+                Report.of(List.of(headline, Report.Row.text(cause.summary()))).about(List.of(cause));
+        tellIncident(Notice.Incident.Stage.BEGUN, Report.of(List.of(headline)));
+        tellIncident(Notice.Incident.Stage.CHANGED, explained);
+        tellIncident(Notice.Incident.Stage.CHANGED, explained);
+
+        try (var rawClient = fixture.rawClient().in("ops")) {
+            assertThat(rawClient.text()).isEqualTo(headline.text());
+            assertThat(rawClient.next().has(ConsoleProtocol.BRIEF_FIELD)).isFalse();
+            assertThat(rawClient.next().path(ConsoleProtocol.BRIEF_FIELD).asText())
+                    .isEqualTo(headline.text());
+        }
+    }
+
+    private void tellIncident(Notice.Incident.Stage stage, Report report) {
+        fixture.tell("console:ops", new Notice.Incident("prod/members/1", "prod", stage, report, List.of()));
     }
 
     @Test
