@@ -45,10 +45,10 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
     /// A run that the host cuts short still gives what was read until then.
-    Optional<HostExam> readDiagnostics(SshConnection connection, Deadline deadline) {
+    HostExam readDiagnostics(SshConnection connection, Deadline deadline) {
         return connection.run(buildCommand(), deadline) instanceof ScriptOutcome.Exited exited
-                ? parse(exited.out())
-                : Optional.empty();
+                ? parse(exited.out()).orElse(HostExam.UNREAD)
+                : HostExam.UNREAD;
     }
 
     Optional<HostExam> parse(String out) {

@@ -85,8 +85,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return new DiagnosticsScript(host, redaction)
-                .readDiagnostics(connectionFor(host.address()), Deadline.after(deadline));
+        return Optional.of(new DiagnosticsScript(host, redaction)
+                .readDiagnostics(connectionFor(host.address()), Deadline.after(deadline)));
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -266,6 +267,33 @@ final class DiagnosticsScriptTest {
     @Test
     void what_was_not_read_is_missing_and_not_zero() {
         assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(new HostExam(List.of()));
+    }
+
+    @Test
+    void a_command_that_times_out_makes_its_part_unread_and_one_that_fails_does_not() throws IOException {
+        var out = run("reading LOG; say journal \"$(briefly 0.01 sleep 60 | cat)\"; reading FILES; briefly 60 false;"
+                + " reading NOTHING");
+
+        assertThat(new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
+                        .parse(Map.of())
+                        .unread())
+                .containsExactly(HostExam.Part.LOG);
+    }
+
+    @Test
+    void a_script_that_was_cut_short_has_not_read_its_last_part_and_the_later_ones() {
+        assertThat(exam("reading", "LOG", "reading", "DISK").unread())
+                .containsExactly(HostExam.Part.DISK, HostExam.Part.FILES, HostExam.Part.BOOT);
+    }
+
+    @Test
+    void the_script_reads_its_parts_in_the_order_of_their_constants() {
+        var begun = HostScript.EXAMINE.text().lines().filter(line -> line.startsWith("reading "));
+
+        assertThat(begun.map(line -> line.substring("reading ".length())))
+                .containsExactlyElementsOf(Stream.concat(
+                                HostExam.UNREAD.unread().stream().map(Enum::name), Stream.of("NOTHING"))
+                        .toList());
     }
 
     /// Runs a command after the script's functions.

@@ -121,7 +121,7 @@ public final class PodHosts implements HostPort {
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return host.pod().map(pod -> new HostExam(new PodLogReader(api, clock, redaction).read(pod, deadline)));
+        return host.pod().map(pod -> new PodLogReader(api, clock, redaction).read(pod, deadline));
     }
 
     @Override

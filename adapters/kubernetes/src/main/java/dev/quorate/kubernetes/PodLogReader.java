@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes;
 
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.port.Clock;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Reads the log of a pod's etcd, also of its previous run and of a repair's failed start, with the pod's events.
@@ -21,18 +23,17 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
     /// The API server waits half a minute for a node that is gone.
     private static final Duration LOST_NODE_DEADLINE = Duration.ofMillis(500);
 
-    List<LogLine> read(PodFacts pod, Duration deadline) {
+    HostExam read(PodFacts pod, Duration deadline) {
+        var runs = readRuns(pod, deadline);
         var events = pod.events().stream().map(PodLogReader::toLine);
-        return Stream.concat(readRuns(pod, deadline).stream(), events)
-                .distinct()
-                .sorted(Comparator.comparing(LogLine::at))
-                .toList();
+        var lines = Stream.concat(runs.log().stream(), events).distinct().sorted(Comparator.comparing(LogLine::at));
+        return new HostExam(lines.toList()).lacking(runs.unread());
     }
 
-    private List<LogLine> readRuns(PodFacts pod, Duration deadline) {
+    private HostExam readRuns(PodFacts pod, Duration deadline) {
         if (pod.status().flatMap(PodFacts.Status::node).isEmpty()) {
-            return List.of(
-                    explain(pod, pod.status().isEmpty() ? "the pod does not exist" : "the pod is not scheduled"));
+            return new HostExam(List.of(
+                    explain(pod, pod.status().isEmpty() ? "the pod does not exist" : "the pod is not scheduled")));
         }
         var status = pod.status().orElseThrow();
         var isLost = pod.isNodeSilent();
@@ -57,8 +58,11 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
             var isSilent = isLost && e.kind() == Kind.UNAVAILABLE;
             lines.add(
                     explain(pod, isSilent ? "its node " + status.node().orElseThrow() + " does not answer" : e.why()));
+            if (!isLost && e.kind() == Kind.UNAVAILABLE) {
+                return new HostExam(lines).lacking(Set.of(HostExam.Part.LOG));
+            }
         }
-        return lines;
+        return new HostExam(lines);
     }
 
     private static String toLogPath(PodFacts pod, String container) {

@@ -1,13 +1,14 @@
 package dev.quorate.core.cluster;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The diagnostic data of an observation, collected only to find causes. A host or an endpoint has no entry if none
-/// of it was read there.
+/// of it was read there. A host on which the reading failed has [HostExam#UNREAD].
 ///
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute; zero if it hardly did while it
 ///   asked the members
@@ -72,6 +73,12 @@ public record Examination(
         return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys);
     }
 
+    public Examination withHost(Address host, HostExam read) {
+        var all = new HashMap<>(hosts);
+        all.put(host, read);
+        return new Examination(all, endpoints, runs, past, lostLately, certificates, manager, ownKeys);
+    }
+
     public Examination withEndpoints(Map<Url, Vitals> read) {
         return new Examination(hosts, read, runs, past, lostLately, certificates, manager, ownKeys);
     }
@@ -98,7 +105,7 @@ public record Examination(
     }
 
     public Optional<HostExam> of(Address host) {
-        return Optional.ofNullable(hosts.get(host));
+        return Optional.ofNullable(hosts.get(host)).filter(read -> !read.isUnread());
     }
 
     public Optional<Vitals> of(Url endpoint) {

@@ -2,12 +2,17 @@ package dev.quorate.core.cluster;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The diagnostic data of one host, read only to find a cause. What could not be read is empty, never zero.
 ///
@@ -19,6 +24,7 @@ import java.util.function.Consumer;
 /// - `addresses`: the host's own IP addresses
 /// - `listeners`: who listens at the ports that etcd's settings name
 /// - `connections`: those to and from its peer port
+/// - `unread`: the parts whose reading failed or took too long. They are empty or incomplete
 public record HostExam(
         List<LogLine> log,
         Map<Role, Symptoms.Certificate> certificates,
@@ -32,7 +38,11 @@ public record HostExam(
         HostTimes timeline,
         List<PeerConnection> connections,
         HostLookups lookups,
-        BootFacts boot) {
+        BootFacts boot,
+        Set<Part> unread) {
+    /// Of a host that was asked, and gave nothing.
+    public static final HostExam UNREAD = new HostExam(List.of()).lacking(EnumSet.range(Part.LOG, Part.BOOT));
+
     public HostExam(
             List<LogLine> log,
             Map<Role, Symptoms.Certificate> certificates,
@@ -62,6 +72,12 @@ public record HostExam(
                 BootFacts.UNKNOWN);
     }
 
+    public HostExam(List<LogLine> log, Map<Role, Symptoms.Certificate> certificates, List<FileSystem> disks, List<SizedFile> files,
+            Optional<Memory> memory, Optional<EtcdProcess> process, List<String> addresses, List<Listener> listeners,
+            Optional<StartTrial> nextStart, HostTimes timeline, List<PeerConnection> connections, HostLookups lookups, BootFacts boot) {
+        this(log, certificates, disks, files, memory, process, addresses, listeners, nextStart, timeline, connections, lookups, boot, Set.of());
+    }
+
     public HostExam {
         log = List.copyOf(log);
         certificates = Collections.unmodifiableSortedMap(new TreeMap<>(certificates));
@@ -70,6 +86,7 @@ public record HostExam(
         addresses = List.copyOf(addresses);
         listeners = List.copyOf(listeners);
         connections = List.copyOf(connections);
+        unread = Collections.unmodifiableSortedSet(new TreeSet<>(unread));
     }
 
     public HostExam(
@@ -171,6 +188,38 @@ public record HostExam(
         return copyWith(copy -> copy.boot = found);
     }
 
+    public HostExam lacking(Set<Part> parts) {
+        return copyWith(copy -> copy.unread.addAll(parts));
+    }
+
+    /// Whether the host gave nothing at all.
+    public boolean isUnread() {
+        return unread.containsAll(UNREAD.unread);
+    }
+
+    /// Takes each unread part from an earlier reading that has it.
+    public HostExam completedBy(HostExam earlier) {
+        Function<Part, HostExam> source =
+                part -> unread.contains(part) && !earlier.unread.contains(part) ? earlier : this;
+        var ofProcess = source.apply(Part.PROCESS);
+        var ofSetup = source.apply(Part.SETUP);
+        return new HostExam(
+                source.apply(Part.LOG).log,
+                ofProcess.certificates,
+                source.apply(Part.DISK).disks,
+                source.apply(Part.FILES).files,
+                ofProcess.memory,
+                ofProcess.process,
+                ofProcess.addresses,
+                ofProcess.listeners,
+                nextStart,
+                new HostTimes(ofSetup.timeline.booted(), source.apply(Part.LOG).timeline.ready(), ofSetup.timeline.files()),
+                ofProcess.connections,
+                ofSetup.lookups,
+                source.apply(Part.BOOT).boot,
+                unread.stream().filter(earlier.unread::contains).collect(Collectors.toSet()));
+    }
+
     private HostExam copyWith(Consumer<Builder> edit) {
         var copy = new Builder();
         edit.accept(copy);
@@ -187,7 +236,8 @@ public record HostExam(
                 copy.timeline,
                 copy.connections,
                 copy.lookups,
-                copy.boot);
+                copy.boot,
+                copy.unread);
     }
 
     private final class Builder {
@@ -200,6 +250,21 @@ public record HostExam(
         List<PeerConnection> connections = HostExam.this.connections;
         HostLookups lookups = HostExam.this.lookups;
         BootFacts boot = HostExam.this.boot;
+        final Set<Part> unread = new TreeSet<>(HostExam.this.unread);
+    }
+
+    /// What can fail to be read by itself, in the order in which a host is read.
+    public enum Part {
+        LOG,
+        /// With the certificates, the memory, the addresses, the listeners and the connections.
+        PROCESS,
+        /// `timeline` and `lookups`.
+        SETUP,
+        DISK,
+        FILES,
+        BOOT,
+        /// The end of a stopped member's log and its database, which the host's view holds.
+        STORED_DATA
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.

@@ -6,26 +6,42 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A cluster's recent history, as the watch keeps it: each member's figures, events, and the disks. All have the
-/// oldest first.
+/// oldest first. `hosts` has what was last read of each member that has been down since.
 public record Past(
-        Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
+        Map<Address, Course> members,
+        List<Event> events,
+        Optional<Deletion> deletion,
+        List<DiskReading> disks,
+        Map<Address, HostReading> hosts) {
     public static final Past NONE = new Past(Map.of(), List.of());
 
     public Past {
         members = Map.copyOf(members);
         events = List.copyOf(events);
         disks = List.copyOf(disks);
+        hosts = Map.copyOf(hosts);
     }
 
     public Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
         this(members, events, deletion, List.of());
     }
 
+    public Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
+        this(members, events, deletion, disks, Map.of());
+    }
+
     /// A disk of a member, as a check of the hosts has found it.
     public record DiskReading(Instant at, Address host, String mountPoint, long freeBytes, int usedPercent) {}
 
     public Past withDisks(List<DiskReading> readings) {
-        return new Past(members, events, deletion, readings);
+        return new Past(members, events, deletion, readings, hosts);
+    }
+
+    /// The facts of a host whose member is down. `at` is when its cause was last seen without the help of older facts.
+    public record HostReading(Instant at, HostView.Reached view, HostExam exam) {}
+
+    public Past withHosts(Map<Address, HostReading> readings) {
+        return new Past(members, events, deletion, disks, readings);
     }
 
     public Past(Map<Address, Course> members, List<Event> events) {

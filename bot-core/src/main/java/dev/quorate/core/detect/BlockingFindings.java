@@ -45,7 +45,7 @@ public final class BlockingFindings {
     }
 
     private static Optional<Finding> findHostFault(Address host, ClusterState seen) {
-        return Detectors.runAll(seen).stream()
+        return Stream.concat(new FailedReads(seen).recallCauses(host).stream(), Detectors.runAll(seen).stream())
                 .filter(finding -> finding.isOn(host)
                         && finding.layer() == Layer.HOST
                         && !finding.code().equals(LowDiskDetector.CODE))

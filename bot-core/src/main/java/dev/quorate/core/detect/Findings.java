@@ -57,7 +57,7 @@ public final class Findings {
 
     /// Returns the findings in the order in which to act on them.
     public static List<Finding> detect(ClusterState seen) {
-        var found = new ArrayList<>(Detectors.runAll(seen));
+        var found = new ArrayList<>(new FailedReads(seen).correct(Detectors.runAll(seen)));
         found.addAll(new UnexplainedFaults(seen, List.copyOf(found)).detect());
         var all = List.copyOf(found);
         found.removeIf(finding -> BacklogDetector.isCausedByDefrag(finding, all)

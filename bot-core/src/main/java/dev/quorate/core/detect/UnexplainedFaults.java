@@ -137,7 +137,10 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 : isRunningButSlow(host)
                         ? " is running, but did not answer in time, and I do not know why. Either etcd or my own"
                                 + " machine may be overloaded."
-                        : " is down, and I do not know why.";
+                        : new FailedReads(seen)
+                                .describeUnread(host)
+                                .map(unread -> " is down, and I could not read " + unread + " to find out why.")
+                                .orElse(" is down, and I do not know why.");
         var finding = DOWN_CAUSE_UNKNOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
         if (KubernetesAccessDetector.isStatefulSet(seen)) {
             return explainPod(finding, host);

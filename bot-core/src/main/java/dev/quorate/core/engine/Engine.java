@@ -177,7 +177,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 clock);
         watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
         UnaryOperator<ClusterState> withHistory =
-                seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
+                seen -> watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
         var botQuestions = new BotQuestionHandler(
@@ -228,7 +228,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         policy,
                         store,
                         revisionTracker,
-                        name -> watch.past(name),
+                        watch,
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,

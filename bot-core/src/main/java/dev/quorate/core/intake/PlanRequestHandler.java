@@ -7,7 +7,6 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
@@ -39,10 +38,10 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.core.watch.Watch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +59,7 @@ public record PlanRequestHandler(
         ApprovalPolicy policy,
         Store store,
         RevisionTracker revisionTracker,
-        Function<ClusterName, Past> watched,
+        Watch watch,
         Clock clock) {
 
     void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
@@ -211,9 +210,9 @@ public record PlanRequestHandler(
                 seen.with(snapshots.get().scheduleState(queue.name())), queue.cluster());
         if (planRequest.slots().containsKey("SNAPSHOT")) {
             // After a compaction or the loss of the disks, only the watch may know that keys were deleted.
-            withPast = withPast.with(withPast.exam().after(watched.apply(queue.name())));
+            withPast = withPast.with(withPast.exam().after(watch.past(queue.name())));
         }
-        return planner.plan(planRequest, asker, seen, withPast);
+        return planner.plan(planRequest, asker, seen, watch.addHostReadings(withPast));
     }
 
     private void preview(IncomingMessage incoming, Plan plan) {

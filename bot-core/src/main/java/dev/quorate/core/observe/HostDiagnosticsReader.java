@@ -17,8 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 record HostDiagnosticsReader(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
-    /// Reads these hosts in parallel. One that the observation did not reach, or that does not answer in time, gets
-    /// no entry.
+    /// Reads these hosts in parallel. One that the observation did not reach gets no entry.
     Map<Address, HostExam> read(List<Address> hosts, ClusterState seen) throws InterruptedException {
         return read(hosts, seen, DEADLINE);
     }

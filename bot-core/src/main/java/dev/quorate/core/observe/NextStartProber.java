@@ -142,7 +142,8 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var byHost = new HashMap<>(new HostDiagnosticsReader(cluster, clock).read(hosts, seen, PLAN_DEADLINE));
         hosts.stream()
                 .filter(host -> listProbes(host, seen, false).stream().noneMatch(Probe.KeyPair.class::isInstance))
-                .forEach(host -> byHost.putIfAbsent(host, new HostExam(List.of())));
+                .forEach(host -> byHost.compute(
+                        host, (_, read) -> read == null || read.isUnread() ? new HostExam(List.of()) : read));
         return byHost;
     }
 

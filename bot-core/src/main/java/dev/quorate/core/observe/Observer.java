@@ -263,6 +263,9 @@ public final class Observer {
             ClusterReader cluster, Set<Detail> details, ClusterState earlier, Optional<Purpose.StepChecks> step)
             throws InterruptedException {
         var seen = addDiagnostics(cluster, details, earlier, step.flatMap(Purpose.StepChecks::focus));
+        if (details.contains(Detail.ALL_STORED_DATA)) {
+            seen = StoppedWalReader.markUnread(seen);
+        }
         if (details.contains(Detail.CERTIFICATES)) {
             seen = new VitalsReader(cluster, clock).withCertificates(seen);
         }

@@ -3,11 +3,13 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// Reads how far the data of stopped members goes. Without a quorum, this decides which member may continue. With a
 /// healthy majority, it shows whether that majority has everything that a stopped member has.
@@ -31,6 +33,19 @@ record StoppedWalReader(HostReader hosts) {
         return seen.host(host)
                 .map(view -> seen.with(withWalEndIfReadable(view)))
                 .orElse(seen);
+    }
+
+    /// Notes in each host's diagnostics if the log of its stopped member was not read, after that was tried.
+    static ClusterState markUnread(ClusterState seen) {
+        var exam = seen.exam();
+        for (var host : seen.hosts()) {
+            var read = exam.hosts().get(host.address());
+            var unread = dataIfStopped(host).filter(data -> data.end().isEmpty() && !data.damaged());
+            if (read != null && unread.isPresent()) {
+                exam = exam.withHost(host.address(), read.lacking(Set.of(HostExam.Part.STORED_DATA)));
+            }
+        }
+        return seen.with(exam);
     }
 
     /// An etcd in a crash loop may have been started again since the observation. Its log is then read as it is.

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.FailedReads;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.finding.Cure;
@@ -44,10 +45,15 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
                 .flatMap(host ->
                         causes.stream().filter(cause -> cause.isOn(host)).limit(1));
         var words = Stream.concat(causes.stream().limit(1), ofOtherHosts)
-                .map(Finding::summary)
+                .map(this::describeCause)
                 .distinct()
                 .collect(Collectors.joining(" "));
         return causes.isEmpty() ? List.of() : List.of(Remark.of(Remark.Kind.CAUSE, words));
+    }
+
+    private String describeCause(Finding cause) {
+        return cause.summary()
+                + new FailedReads(seen).describeAge(cause).map(" "::concat).orElse("");
     }
 
     private boolean concernsPlan(Finding finding, Plan plan) {
@@ -77,8 +83,8 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
         return advised.phraseStart().startsWith(runbook.phrase().head());
     }
 
-    private static List<Remark> suggestMilderCure(Finding first) {
-        var cause = Remark.of(Remark.Kind.CAUSE, first.summary());
+    private List<Remark> suggestMilderCure(Finding first) {
+        var cause = Remark.of(Remark.Kind.CAUSE, describeCause(first));
         if (first.layer() == Layer.UNKNOWN) {
             return List.of(Remark.of(
                     Remark.Kind.MILDER, "Find the cause first. " + first.summary() + " This plan may not help."));

@@ -2,6 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.finding.Finding;
@@ -50,6 +51,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     private final FaultEscalator faultEscalator;
     private final HostWatch hosts;
     private final PlannedStopWatch stops;
+    private final HostReadings readings = new HostReadings();
     private final AtomicBoolean hasNewAlert = new AtomicBoolean();
     private final AtomicBoolean isSuspect = new AtomicBoolean();
 
@@ -79,7 +81,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         history = new ClusterHistory(cluster.names()::urlToDial);
         poller = new EndpointPoller(cluster, around, history, sharedParts.pacing(), firstSample);
         background = new BackgroundObserver(cluster, around, history, sharedParts.pacing(), sharedParts.threads());
-        faultDiagnoser = new FaultDiagnoser(cluster, sharedParts, background);
+        faultDiagnoser = new FaultDiagnoser(cluster, sharedParts, background, readings);
         alerts = new FiringAlertStore(name(), around);
         var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
         incidentNotifier = new IncidentNotifier(
@@ -142,6 +144,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         background.beginRound();
         poll = Optional.of(now);
         stops.updateQuietPeriods(now);
+        readings.notePoll(now.seen());
         quietUntil = sharedParts.quiets().quietUntil(name());
 
         quietMembers = sharedParts.quiets().quietMembers(name());
@@ -321,6 +324,10 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     Past past() {
         return history.past().withDisks(hosts.diskReadings());
+    }
+
+    ClusterState addHostReadings(ClusterState seen) {
+        return readings.exchange(seen);
     }
 
     ClusterStatus status() {

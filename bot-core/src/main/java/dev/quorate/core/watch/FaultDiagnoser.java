@@ -5,12 +5,14 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.FailedReads;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.DiagnoseQuestion;
+import dev.quorate.core.watch.FaultExplanation.Completeness;
 import dev.quorate.core.watch.polling.BackgroundObserver;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -30,6 +32,7 @@ final class FaultDiagnoser {
     private final ClusterReader cluster;
     private final WatchEnvironment environment;
     private final BackgroundObserver background;
+    private final HostReadings readings;
     private final Duration pollInterval;
 
     /// The plan during which people were last called. It is not the repair of what they were called for. A plan that
@@ -40,7 +43,8 @@ final class FaultDiagnoser {
 
     private record CachedAdvice(String signs, Advice advice) {}
 
-    FaultDiagnoser(ClusterReader cluster, Watch.SharedParts sharedParts, BackgroundObserver background) {
+    FaultDiagnoser(ClusterReader cluster, Watch.SharedParts sharedParts, BackgroundObserver background, HostReadings readings) {
+        this.readings = readings;
         this.cluster = cluster;
         this.background = background;
         environment = sharedParts.around();
@@ -103,10 +107,11 @@ final class FaultDiagnoser {
         var left =
                 Collections.min(List.of(wait, deadline.minus(environment.clock().elapsed())));
         var withHosts =
-                background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
+                background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left).map(readings::exchange);
         if (withHosts.isPresent()) {
             return explain(subject, new FaultFinder(poll, rules), withHosts.get())
-                    .map(found -> assess(found, subject, poll, withHosts.get()));
+                    .map(found -> assess(found, subject, poll, withHosts.get()))
+                    .map(found -> hasFailedReads(withHosts.get()) ? found.as(Completeness.READS_FAILED) : found);
         }
         var isOverdue = !subject.news().isEmpty()
                 && (isCertain
@@ -114,8 +119,14 @@ final class FaultDiagnoser {
                                 && environment.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
         var keys = subject.fault().marks().keySet();
         return isOverdue
-                ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, false, List.of()))
+                ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, Completeness.PENDING, List.of()))
                 : Optional.empty();
+    }
+
+    private static boolean hasFailedReads(ClusterState seen) {
+        var reads = new FailedReads(seen);
+        return seen.hosts().stream()
+                .anyMatch(host -> reads.describeUnread(host.address()).isPresent());
     }
 
     private Optional<FaultExplanation> explain(
@@ -140,7 +151,7 @@ final class FaultDiagnoser {
                         var marks = new HashSet<>(withHosts.marks().keySet());
                         marks.addAll(subject.news());
                         return new FaultExplanation(
-                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, true, shown.rows());
+                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, Completeness.COMPLETE, shown.rows());
                     });
         }
         var shown = findingsOn(subject.topic(), all).stream()

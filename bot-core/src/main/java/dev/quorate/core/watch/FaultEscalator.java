@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.watch.FaultExplanation.Completeness;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
@@ -23,6 +24,9 @@ final class FaultEscalator {
     static final Duration RECURRENCE_WINDOW = Duration.ofMinutes(15);
     /// People may have read "over" and gone to bed. So if it then stays for this long, they are called again.
     static final Duration RELAPSE_CALL_DELAY = Duration.ofMinutes(5);
+
+    /// A host that was too slow to be read is asked again after this time.
+    private static final Duration REREAD_DELAY = Duration.ofMinutes(1);
 
     /// Finds the words for a fault.
     interface Explainer {
@@ -55,6 +59,7 @@ final class FaultEscalator {
         private final FaultTimer timer;
         private Optional<String> explainedSignature = Optional.empty();
         private Duration explainedAt = Duration.ZERO;
+        private boolean hasFailedReads;
         private Optional<Round> firstHealthyRound = Optional.empty();
 
         TopicState(Duration begun) {
@@ -211,6 +216,7 @@ final class FaultEscalator {
     private boolean hasChanged(ActiveFault fault, TopicState state, Round round) {
         var dueSoon = state.timer.timeUntilDue(fault).filter(left -> left.compareTo(pollInterval) <= 0);
         return state.explainedSignature.isEmpty()
+                || (state.hasFailedReads && round.elapsed().minus(state.explainedAt).compareTo(REREAD_DELAY) >= 0)
                 || (!state.explainedSignature.get().equals(changeSignature(fault, round))
                         && round.elapsed().minus(state.explainedAt).compareTo(pollInterval) >= 0
                         && dueSoon.isEmpty());
@@ -227,7 +233,8 @@ final class FaultEscalator {
             state.explainedSignature = Optional.empty();
             tell.accept(found);
             state.explainedSignature =
-                    Optional.of(changeSignature(subject.fault(), round)).filter(_ -> found.isComplete());
+                    Optional.of(changeSignature(subject.fault(), round)).filter(_ -> found.completeness() != Completeness.PENDING);
+            state.hasFailedReads = found.completeness() == Completeness.READS_FAILED;
             state.explainedAt = round.elapsed();
         });
     }

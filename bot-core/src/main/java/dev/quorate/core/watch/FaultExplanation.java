@@ -12,13 +12,12 @@ import java.util.stream.Collectors;
 /// The report that explains a fault.
 ///
 /// - `marks`: the faults that they tell of
-/// - `isComplete`: false if the search for the cause is still under way
 /// - `nextStep`: the report's advice alone, for a pager; empty if it has none
 /// - `assessment`: empty if no cluster was observed
 record FaultExplanation(
         Report report,
         Set<String> marks,
-        boolean isComplete,
+        Completeness completeness,
         List<Report.Row> nextStep,
         Optional<IncidentEvent.Assessed> assessment) {
     FaultExplanation {
@@ -26,29 +25,41 @@ record FaultExplanation(
         nextStep = List.copyOf(nextStep);
     }
 
-    FaultExplanation(Report report, Set<String> marks, boolean isComplete, List<Report.Row> nextStep) {
-        this(report, marks, isComplete, nextStep, Optional.empty());
+    FaultExplanation(Report report, Set<String> marks, Completeness completeness, List<Report.Row> nextStep) {
+        this(report, marks, completeness, nextStep, Optional.empty());
+    }
+
+    enum Completeness {
+        COMPLETE,
+        /// The search for the cause is still under way.
+        PENDING,
+        /// Something could not be read on the host of a member that is down, so a later search may find more.
+        READS_FAILED
+    }
+
+    FaultExplanation as(Completeness other) {
+        return new FaultExplanation(report, marks, other, nextStep, assessment);
     }
 
     FaultExplanation withAssessment(IncidentEvent.Assessed assessed) {
-        return new FaultExplanation(report, marks, isComplete, nextStep, Optional.of(assessed));
+        return new FaultExplanation(report, marks, completeness, nextStep, Optional.of(assessed));
     }
 
     static FaultExplanation of(ActiveFault fault, Report report) {
-        return new FaultExplanation(report, fault.marks().keySet(), true, List.of());
+        return new FaultExplanation(report, fault.marks().keySet(), Completeness.COMPLETE, List.of());
     }
 
     FaultExplanation withNextStep(List<Report.Row> rows) {
-        return new FaultExplanation(report, marks, isComplete, rows, assessment);
+        return new FaultExplanation(report, marks, completeness, rows, assessment);
     }
 
     FaultExplanation keepingMarks(Predicate<String> isKept) {
         return new FaultExplanation(
-                report, marks.stream().filter(isKept).collect(Collectors.toSet()), isComplete, nextStep, assessment);
+                report, marks.stream().filter(isKept).collect(Collectors.toSet()), completeness, nextStep, assessment);
     }
 
     FaultExplanation mapReport(UnaryOperator<Report> change) {
-        return new FaultExplanation(change.apply(report), marks, isComplete, nextStep, assessment);
+        return new FaultExplanation(change.apply(report), marks, completeness, nextStep, assessment);
     }
 
     /// Changes each command for the bot, wherever it stands.
@@ -62,7 +73,7 @@ record FaultExplanation(
                         .about(report.findings())
                         .offering(report.buttons().stream().map(change).toList()),
                 marks,
-                isComplete,
+                completeness,
                 nextStep.stream().map(changed).toList(),
                 assessment);
     }

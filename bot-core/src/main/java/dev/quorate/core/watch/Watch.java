@@ -1,6 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent;
@@ -262,6 +263,12 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     public Past past(ClusterName cluster) {
         return Optional.ofNullable(watches.get(cluster)).map(ClusterWatch::past).orElse(Past.NONE);
+    }
+
+    /// Adds what was last read of the members that are down, and remembers what this observation has read of them.
+    public ClusterState addHostReadings(ClusterState seen) {
+        var watch = watches.get(seen.name());
+        return watch == null ? seen : watch.addHostReadings(seen);
     }
 
     @Override

@@ -95,6 +95,14 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// Which calls the member at an endpoint answers with "not now".
     public volatile BiPredicate<EtcdCall, Url> defers = (_, _) -> false;
 
+    /// What the bot gets of a look at a host, and of its diagnostics.
+    public volatile UnaryOperator<HostView> viewsAs = UnaryOperator.identity();
+
+    public volatile UnaryOperator<HostExam> examinesAs = UnaryOperator.identity();
+
+    /// Whether the data of stopped members cannot be read.
+    public volatile boolean failsToReadWal;
+
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
@@ -200,7 +208,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         visits.incrementAndGet();
-        var view = cluster.observe(host, focus, deadline);
+        var view = viewsAs.apply(cluster.observe(host, focus, deadline));
         return database.map(large -> large.seen(view)).orElse(view);
     }
 
@@ -238,7 +246,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         var disk = disks.get(host.address().value());
         return showsLogs
-                ? cluster.readDiagnostics(host, deadline).map(exam -> disk == null ? exam : exam.with(disk))
+                ? cluster.readDiagnostics(host, deadline).map(exam -> disk == null ? exam : exam.with(disk)).map(examinesAs)
                 : Optional.empty();
     }
 
@@ -257,7 +265,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
-        var read = cluster.readWal(host, dataDirectory, deadline);
+        var read = failsToReadWal ? new WalResult.NotRead("timed out") : cluster.readWal(host, dataDirectory, deadline);
         return read instanceof WalResult.Read(var end, var database)
                 ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
                 : read;

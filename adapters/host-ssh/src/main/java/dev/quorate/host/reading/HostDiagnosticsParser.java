@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -56,7 +57,19 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
                         lines, certificates, disks, files, parseMemory(), parseProcess(), addresses, parseListeners())
                 .with(parseTimes(), SocketStatsParser.parse(report.text("connections")))
                 .with(parseLookups())
-                .with(parseBoot());
+                .with(parseBoot())
+                .lacking(parseUnread());
+    }
+
+    /// The parts in which a command timed out. If the script was cut short, also its last part and all later ones.
+    private Set<HostExam.Part> parseUnread() {
+        var begun = report.values("reading");
+        var last = begun.isEmpty() ? "" : begun.getLast();
+        var parts = HostExam.UNREAD.unread();
+        return Stream.concat(
+                        parts.stream().filter(part -> report.values("late").contains(part.name())),
+                        parts.stream().dropWhile(part -> !part.name().equals(last)))
+                .collect(Collectors.toSet());
     }
 
     private BootFacts parseBoot() {

@@ -8,7 +8,17 @@ unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8
 shift 10
 
 say() { printf '%s\0' "$@"; }
-briefly() { timeout -k 0.2 "$@" 2>/dev/null; }
+
+# Begins a part of the report. A time limit that expires in it is reported through descriptor 3, past any pipe.
+reading() { part=$1; say reading "$part"; }
+exec 3>&1
+in_time() {
+  timeout -k 0.2 "$@" 3>&-
+  status=$?
+  case $status in 124 | 137) say late "${part:-}" >&3 ;; esac
+  return $status
+}
+briefly() { in_time "$@" 2>/dev/null; }
 journal() { briefly 1 journalctl --quiet --no-pager --all --output=short-unix "$@"; }
 
 # The last lines of a log whose text begins after WORDS words. One crash of a Go program prints hundreds of stack frames;
@@ -41,7 +51,7 @@ container_log() {
   engine=${container%% *} name=${container#* }
   [ "$name" != "$engine" ] ||
     name=$(briefly 1 "$engine" ps --all --format '{{.ID}} {{.Image}}' | awk '$2 ~ /(^|\/)etcd([:@]|$)/ { print $1; exit }')
-  [ -z "$name" ] || say container "$(timeout -k 0.2 1 "$engine" logs --timestamps --tail 2000 "$name" 2>&1 | digest 1 300)"
+  [ -z "$name" ] || say container "$(in_time 1 "$engine" logs --timestamps --tail 2000 "$name" 2>&1 | digest 1 300)"
 }
 
 kubelet_log() {
@@ -120,7 +130,7 @@ largest() { # DIRECTORY MOUNT-POINT
   for place in /var/log /var/tmp /tmp /var/backups /root /home /var/lib "$top"; do
     [ "$(stat -c %d -- "$place" 2>/dev/null)" != "$device" ] || set -- "$@" "$place"
   done
-  briefly 0.4 stdbuf -oL find "$@" -xdev -type f -size +4M -printf '%k %p\n' |
+  timeout -k 0.2 0.4 stdbuf -oL find "$@" -xdev -type f -size +4M -printf '%k %p\n' 2>/dev/null 3>&- |
     sort -u | add_directories | sort -rn | head -n 5 | while read -r kib file; do printf '%s %s\n' "$((kib * 1024))" "$file"; done
 }
 
@@ -145,7 +155,7 @@ disk() { # DIRECTORY
 parts() { # KIND PATH...
   kind=$1
   shift
-  total=$(briefly 0.5 du -cslHB1 -- "$@" | sed -n 's/\ttotal$//p')
+  total=$(timeout -k 0.2 0.5 du -cslHB1 -- "$@" 2>/dev/null 3>&- | sed -n 's/\ttotal$//p')
   [ -z "$total" ] || say part "$kind $total ${known%% *}"
 }
 
@@ -320,7 +330,9 @@ unresolved() { # NAME...
 
 now=$(date +%s)
 say '' '' clock "$now"
+reading LOG
 logs
+reading PROCESS
 # A key in the same file stays there.
 for file; do
   [ ! -f "$file" ] || say certificate-file "$file" certificates \
@@ -333,13 +345,15 @@ case $unit in
 esac
 process
 connections
+reading SETUP
 host_age=$(ps -o etimes= -p 1 2>/dev/null)
 # shellcheck disable=SC2086  # names without blanks
 say age "$host_age" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
 # shellcheck disable=SC2086  # names without blanks
 unresolved $names
 [ -z "$needs" ] || rights
-[ -n "$directory" ] || exit 0
+[ -n "$directory" ] || { reading NOTHING; exit 0; }
+reading DISK
 known=none mount_points='' wal=${QUORATE_WAL:-$directory/member/wal}
 disk "$directory"
 parts DATABASE "$directory/member/snap/db"
@@ -348,12 +362,14 @@ parts SET_ASIDE "$directory"/member?*
 disk "$wal"
 parts WAL "$wal"
 [ -z "${QUORATE_WAL:-}" ] || parts SET_ASIDE "$wal".*
+reading FILES
 say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"
 [ -z "${QUORATE_WAL:-}" ] || misplaced_log "$directory/member/wal" "$wal"
 # A container's paths are not the host's, and a member that listens has found its data.
 [ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
   briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \
     --grep='ready to serve client requests|serving client traffic|starting an etcd server|data dir = ' | left_behind "$directory"
+reading BOOT
 etc=/etc described=''
 for path in $mount_points; do boot_mounts "$path"; done
 case $unit in
@@ -361,3 +377,4 @@ case $unit in
   kubelet.service) say kubelet-enabled "$(briefly 0.5 systemctl is-enabled kubelet.service)" ;;
   *) [ -z "$host_age" ] || failures ;;
 esac
+reading NOTHING
