@@ -5,6 +5,7 @@ import dev.quorate.core.clienterror.ErrorExplanation;
 import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -75,12 +76,13 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 samplesTwice() ? DIAGNOSIS.answer(only, seen, planner) : DIAGNOSIS.answerOnce(only, seen, planner);
         if (isAboutThePast(seen)) {
             var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
+            rows.addAll(warnOfRestore(seen));
             rows.addAll(describePast(seen));
             return Report.of(withPreface(rows)).judging(true).offering(List.of("postmortem"));
         }
         var rows = new ArrayList<>(diagnosis.rows());
         var end = rows.contains(Report.Row.GAP) ? rows.indexOf(Report.Row.GAP) : rows.size();
-        var more = new ArrayList<Report.Row>();
+        var more = new ArrayList<>(warnOfRestore(seen));
         if (inquiry.topic() == Topic.RESOURCES && only.isEmpty()) {
             (named.isEmpty() ? seen.voterHosts() : named)
                     .stream().sorted().forEach(host -> more.addAll(HostResourcesText.of(host, seen)));
@@ -112,6 +114,14 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 && Findings.areHealthy(seen, Findings.detect(seen));
     }
 
+    /// The question may be about a restore that has already happened, so the state comes first. A cluster without a
+    /// quorum cannot be stopped, and the advice for it says itself what would be lost.
+    private List<Report.Row> warnOfRestore(ClusterState seen) {
+        return inquiry.topic() == Topic.RESTORE && seen.health() instanceof ClusterHealth.Clear
+                ? List.of(Report.Row.text(RESTORE_CAUTION))
+                : List.of();
+    }
+
     private List<Report.Row> withPreface(List<Report.Row> rows) {
         var preface = switch (inquiry.topic()) {
             case STATE ->
@@ -119,13 +129,12 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                         .filter(paste -> !paste.isKnown())
                         .map(_ -> "I do not know this error. Here is the state of the cluster.");
             case UNKNOWN -> Stream.of(Grammar.NOT_UNDERSTOOD + " Here is the state of the cluster.");
-            case RESTORE -> Stream.of(RESTORE_CAUTION);
             case PLAN, STEPS, APPROVAL -> Stream.of("No plan is open.");
             case HISTORY ->
                 past.flatMap(RecentEpisode::lastRun).isPresent()
                         ? Stream.<String>empty()
                         : Stream.of("I have run no plan here, and I do not see what people do on the hosts.");
-            case MEMBERS, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
+            case MEMBERS, RESOURCES, RESTORE, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
                 Stream.<String>empty();
         };
         return Stream.concat(preface.map(Report.Row::text), rows.stream()).toList();

@@ -41,7 +41,7 @@ public record DiagnoseQuestion() implements Question {
     public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
         rows.addAll(new UrgencyText(seen, all).rows());
-        rows.addAll(explainFindings(shown, seen));
+        rows.addAll(explainFindings(shown, seen, List.of()));
         return buildReport(rows, seen, all, shown);
     }
 
@@ -89,10 +89,13 @@ public record DiagnoseQuestion() implements Question {
         if (member.isPresent() && host.isEmpty()) {
             rows.add(UnknownHostText.of(seen, member.get()));
         }
-        host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
-                .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
-        host.ifPresent(named -> rows.addAll(HostResourcesText.of(named, seen)));
-        rows.addAll(explainFindings(shown, seen));
+        var resources = host.map(named -> HostResourcesText.of(named, seen)).orElse(List.of());
+        var sound = host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)));
+        if (sound.isPresent()) {
+            rows.add(Report.Row.text("I found nothing wrong on " + sound.get() + " itself."));
+            rows.addAll(resources);
+        }
+        rows.addAll(explainFindings(shown, seen, sound.isPresent() ? List.of() : resources));
         var measures = samplesAgain && needsSecondSample(seen, all);
         if (measures) {
             rows.add(Report.Row.text(
@@ -132,7 +135,7 @@ public record DiagnoseQuestion() implements Question {
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);
     }
 
-    private static List<Report.Row> explainFindings(Advice advice, ClusterState seen) {
+    private static List<Report.Row> explainFindings(Advice advice, ClusterState seen, List<Report.Row> afterCauses) {
         var findings = advice.findings().stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
@@ -140,6 +143,10 @@ public record DiagnoseQuestion() implements Question {
                 findings.stream().anyMatch(Findings::affectsHealth)
                         ? explainFaults(findings)
                         : explainWithoutFault(findings, advice));
+        if (!afterCauses.isEmpty()) {
+            rows.add(Report.Row.GAP);
+            rows.addAll(afterCauses);
+        }
         rows.addAll(RecentEventsText.of(seen));
         seen.exam().runs().stream()
                 .filter(run -> !run.isUnderWay()

@@ -259,10 +259,30 @@ final class SituationsTest {
     }
 
     @Test
+    void a_question_about_a_failed_restore_gets_no_warning_against_restoring() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
+
+        assertThat(ask("the restore worked on node1 but crashed on node2 and node3, and etcd is down. what now?"))
+                .contains("recover cluster from 10.0.1.1")
+                .doesNotContain("A restore stops the cluster");
+    }
+
+    @Test
+    void the_cause_on_a_host_comes_before_its_ample_disk_and_memory() throws InterruptedException {
+        bot.interceptor.showLogs();
+        bot.cluster.wipeMemberData(2);
+
+        assertThat(ask("diagnose 10.0.1.2"))
+                .containsSubsequence("its data is gone", "Disk of 10.0.1.2", "Memory of 10.0.1.2", "replace member");
+    }
+
+    @Test
     void the_harmlessness_of_a_repair_does_not_pass_for_that_of_a_restore() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         var question = "would restoring from backup lose any writes";
-        assertThat(ask(question)).startsWith("A restore stops the cluster, and loses every write");
+        assertThat(ask(question))
+                .containsSubsequence("is degraded", "A restore stops the cluster, and loses every write", "replace member");
         bot.plan(REPLACE);
         assertThat(ask(question)).startsWith("A restore stops the cluster").contains("The open plan is no restore.");
     }
