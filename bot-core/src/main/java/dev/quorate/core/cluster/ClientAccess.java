@@ -122,11 +122,13 @@ public record ClientAccess(ClusterState seen) {
         return 2 * voters.stream().filter(this::mayBeVoting).count() > voters.size();
     }
 
-    /// An etcd that runs and lets a request time out is frozen, or waits for a quorum.
+    /// An etcd that runs and lets a request time out is frozen, or waits for a quorum, unless its clients have
+    /// taken all its connections.
     private boolean mayBeVoting(Address host) {
-        var hangs = seen.endpoints().stream()
+        var timesOut = seen.endpoints().stream()
                 .anyMatch(
                         view -> view.endpoint().address().equals(host) && view.isSilent(EndpointView.Silence.TIMEOUT));
+        var hangs = timesOut && !mayBeAtFileLimit(host);
         return seen.facts(host)
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) ->
@@ -136,5 +138,13 @@ public record ClientAccess(ClusterState seen) {
                     case HostView.Nobody _ -> false;
                 })
                 .orElse(true);
+    }
+
+    private boolean mayBeAtFileLimit(Address host) {
+        var exam = seen.exam().hosts().get(host);
+        return exam != null
+                && exam.process()
+                        .map(process -> process.state() == HostExam.EtcdProcess.State.RUNNING && process.isAtFileLimit())
+                        .orElse(exam.unread().contains(HostExam.Part.PROCESS));
     }
 }

@@ -369,6 +369,14 @@ public record HostExam(
             this(pid, state, started, residentBytes, openFiles, mostOpenFiles, throttling, 0);
         }
 
+        /// etcd keeps this many descriptors for itself, and accepts no client beyond the rest.
+        public static final int RESERVED_FILES = 150;
+
+        /// Whether new clients hang, whatever the state of the cluster.
+        public boolean isAtFileLimit() {
+            return mostOpenFiles > 0 && openFiles >= mostOpenFiles - RESERVED_FILES;
+        }
+
         public enum State {
             RUNNING,
             /// By SIGSTOP or a debugger.

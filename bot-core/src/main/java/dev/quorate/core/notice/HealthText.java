@@ -1,12 +1,13 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Availability;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
@@ -22,19 +23,29 @@ public final class HealthText {
 
     /// Describes what an observation has just shown.
     public static String describeNow(ClusterState seen) {
-        return switch (seen.health()) {
-            case ClusterHealth.Clear clear ->
-                "Now " + describeQuorum(clear.quorum()) + "."
-                        + Quorum.noteLearners(clear.learners().size());
-            case ClusterHealth.NoQuorum _ ->
-                new ClientAccess(seen).isQuorumUnknown() ? "I cannot connect to any member now." : NO_QUORUM_TEXT;
-            case ClusterHealth.Blind _ -> "I cannot determine the health of the cluster now.";
+        return switch (Availability.of(seen)) {
+            case Availability.Serving(var clear, _) -> describeMembers(clear);
+            case Availability.RefusingWrites(var clear) ->
+                describeMembers(clear) + " " + Service.REFUSING_WRITES.describe();
+            case Availability.NoReadyPod(var clear) -> describeMembers(clear) + " No pod is ready for clients.";
+            case Availability.MajorityClosed(var clear) ->
+                describeMembers(clear) + " New clients cannot connect to most members.";
+            case Availability.NoValidCertificate _, Availability.Unreachable _ -> "I cannot connect to any member now.";
+            case Availability.Defragmenting _ -> "The cluster is being defragmented now, so reads and writes wait.";
+            case Availability.NoQuorum _ -> NO_QUORUM_TEXT;
+            case Availability.Split _ -> Service.SPLIT.describe();
+            case Availability.Unseen _ -> "I cannot determine the health of the cluster now.";
         };
+    }
+
+    private static String describeMembers(ClusterHealth.Clear clear) {
+        return "Now " + describeQuorum(clear.quorum()) + "."
+                + Quorum.noteLearners(clear.learners().size());
     }
 
     /// Says in a clause why a step that needs a healthy cluster cannot run.
     public static String explainUnclearHealth(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.NoQuorum && !new ClientAccess(seen).isQuorumUnknown()
+        return Availability.of(seen) instanceof Availability.NoQuorum
                 ? "this needs a quorum, and the cluster has none"
                 : "I cannot determine the cluster's health right now";
     }

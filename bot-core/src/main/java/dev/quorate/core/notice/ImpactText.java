@@ -82,6 +82,12 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
                                 : ", and the cluster could still lose " + worst.failureTolerance() + "."));
     }
 
+    private boolean hadQuorumWhile(Service service) {
+        return incident.eventsOf(IncidentEvent.Assessed.class).stream()
+                .map(Incident.TimedEvent::event)
+                .noneMatch(one -> one.service() == service && one.quorum().voters() == 0);
+    }
+
     private List<Period> listPeriods() {
         var periods = new ArrayList<Period>();
         // The assessment that opens an incident, or its return, tells how things were when the fault was first seen.
@@ -112,7 +118,7 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
         periods.add(new Period(service, at, Optional.empty()));
     }
 
-    private static String describe(Service service, List<Period> periods) {
+    private String describe(Service service, List<Period> periods) {
         var last = periods.getLast();
         if (last.end().isEmpty()) {
             return service.describe() + " This began at about " + Utc.clock(last.start()) + ".";
@@ -126,7 +132,8 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
         return switch (service) {
             case SERVING -> "Reads and writes worked" + when + ".";
             case REFUSING_WRITES -> "An alarm made etcd refuse writes" + when + ".";
-            case NO_NEW_CLIENTS -> "New clients could not connect" + when + ". Open connections kept working.";
+            case NO_NEW_CLIENTS -> "New clients could not connect" + when + "."
+                    + (hadQuorumWhile(service) ? " Open connections kept working." : "");
             case NO_QUORUM -> "The cluster had no quorum" + when + ". Reads and writes failed in that time.";
             case SPLIT -> "The members disagreed about the cluster" + when + ".";
             case UNKNOWN -> "Quorate could not tell whether reads and writes worked" + when + ".";

@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
@@ -25,86 +25,52 @@ public final class StatusHeadline {
     }
 
     public static String of(ClusterState seen, List<Finding> findings) {
-        return switch (seen.health()) {
-            case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
-            case ClusterHealth.NoQuorum _
-            when Findings.isPausedByDefrag(seen, findings) ->
-                seen.name() + " is being defragmented: reads and writes wait.";
-            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
-            when mayBeBotSideOutage(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
-            case ClusterHealth.NoQuorum _
-            when Findings.isQuorumUnknown(seen, findings) ->
-                seen.name()
-                        + (new ClientAccess(seen).lacksValidCertificates()
-                                ? " is down for new clients: its members show no valid certificate."
-                                : " is unreachable: I cannot connect to any member, so new clients probably fail too.");
-            case ClusterHealth.NoQuorum _ -> seen.name() + " is without quorum: reads and writes fail.";
-            case ClusterHealth.Blind _ -> seen.name() + " is split: its members disagree about the cluster.";
+        var name = seen.name();
+        return switch (Availability.of(seen, findings)) {
+            case Availability.Serving(var clear, _) -> name + describeServing(seen, clear, findings);
+            case Availability.RefusingWrites(var clear) -> name + " is up" + describeAlarmAndCount(clear);
+            case Availability.NoReadyPod(var clear) ->
+                name + " is down for clients of its Service, because no pod is ready. It has a quorum"
+                        + describeAlarmAndCount(clear);
+            case Availability.MajorityClosed(var clear) -> name + describeClosed(new ClientAccess(seen), clear);
+            case Availability.NoValidCertificate _ ->
+                name + " is down for new clients: its members show no valid certificate.";
+            case Availability.Unreachable _ ->
+                name + " is unreachable: I cannot connect to any member, so new clients probably fail too.";
+            case Availability.Defragmenting _ -> name + " is being defragmented: reads and writes wait.";
+            case Availability.NoQuorum _ -> name + " is without quorum: reads and writes fail.";
+            case Availability.Split _ -> name + " is split: its members disagree about the cluster.";
+            case Availability.Unseen _ -> "I cannot see " + name + ". It may be healthy.";
         };
     }
 
-    /// Whether an observation without a quorum says nothing about the cluster, since the fault may be the bot's.
-    public static boolean mayBeBotSideOutage(ClusterState seen, List<Finding> findings) {
-        if (seen.health() instanceof ClusterHealth.NoQuorum && new ClientAccess(seen).lacksValidCertificates()) {
-            return false;
+    private static String describeAlarmAndCount(ClusterHealth.Clear clear) {
+        var alarm = clear.alarms().stream().findFirst();
+        return alarm.map(one -> ", but writes are refused (alarm " + one.kind() + ")").orElse("")
+                + ": " + clear.quorum().tally() + ".";
+    }
+
+    private static String describeClosed(ClientAccess access, ClusterHealth.Clear clear) {
+        if (access.closedHosts().isEmpty()) {
+            return " has a quorum, but I reach only " + clear.quorum().healthy() + " of its " + clear.quorum().voters()
+                    + " members. One more failure may stop it, and new clients probably fail at the others.";
         }
-        return (isBotFault(findings) && !isMajorityRefusing(seen))
-                || (seen.health() instanceof ClusterHealth.NoQuorum && isAllUnreachable(seen));
+        return " is down for new clients: they cannot connect to "
+                + access.unreachableVoters(clear).size() + " of " + Amounts.count(clear.quorum().voters(), "member")
+                + ". It has a quorum, and open connections still work.";
     }
 
-    /// A slow bot misses answers, but a refused connection is no matter of time.
-    private static boolean isMajorityRefusing(ClusterState seen) {
-        var refusing = seen.endpoints().stream()
-                .filter(view -> view.isSilent(EndpointView.Silence.REFUSED))
-                .count();
-        return SlowBotDetector.missedAnyAnswer(seen)
-                && 2 * refusing > seen.endpoints().size();
-    }
-
-    private static boolean isAllUnreachable(ClusterState seen) {
-        return seen.endpoints().stream()
-                        .allMatch(view -> view instanceof EndpointView.Silent silent
-                                && silent.kind() != EndpointView.Silence.REFUSED)
-                && seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
-    }
-
-    /// A run of the bot's own really stops members, while its other faults only hide them.
-    private static boolean isBotFault(List<Finding> findings) {
-        return findings.stream()
-                .anyMatch(finding ->
-                        finding.layer() == Layer.BOT && finding.matters() && !Findings.isAboutOpenRun(finding));
-    }
-
-    private static String of(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
+    private static String describeServing(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var quorum = clear.quorum();
         var count = quorum.tally() + ".";
         var reserve = quorum.failureTolerance() > 0
                 ? " It can lose " + quorum.failureTolerance() + "."
                 : quorum.healthy() == quorum.voters() ? " One failure stops it." : " One more failure stops it.";
-        var access = new ClientAccess(seen);
-        if (access.hasNoReadyPod()) {
-            return " is down for clients of its Service, because no pod is ready. It has a quorum"
-                    + (clear.alarms().isEmpty()
-                            ? ": "
-                            : ", but writes are refused (alarm "
-                                    + clear.alarms().getFirst().kind() + "): ")
-                    + count;
-        }
-        if (!clear.alarms().isEmpty()) {
-            return " is up, but writes are refused (alarm "
-                    + clear.alarms().getFirst().kind() + "): " + count;
-        }
         if (quorum.healthy() < quorum.voters() && SlowBotDetector.missedAnyAnswer(seen)) {
             return " has a quorum, and at least " + count + " My own machine is too slow to check the others.";
         }
         if (quorum.healthy() < quorum.voters() && KubernetesAccessDetector.hidesMembers(findings)) {
             return " has a quorum, and at least " + count + " Kubernetes does not let me check the others.";
-        }
-        var closed = access.closedHosts();
-        if (!closed.isEmpty() && access.isOutage()) {
-            return " is down for new clients: they cannot connect to "
-                    + access.unreachableVoters(clear).size() + " of " + Amounts.count(quorum.voters(), "member")
-                    + ". It has a quorum, and open connections still work.";
         }
         // A member has just read through a quorum, so some of the silent ones vote.
         if (!quorum.holds()) {

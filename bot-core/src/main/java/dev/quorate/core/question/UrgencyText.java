@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
@@ -29,53 +30,54 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
 
     /// Returns no row if nothing is wrong with the cluster.
     public List<Report.Row> rows() {
-        if (Findings.areHealthy(seen, findings) || Findings.isPausedByDefrag(seen, findings)) {
-            return List.of();
-        }
-        var text = switch (seen.health()) {
-            case ClusterHealth.Clear clear -> describeService(clear) + " " + describeUrgency(clear);
-            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
-            when StatusHeadline.mayBeBotSideOutage(seen, findings) ->
-                "I cannot tell whether reads and writes work. Check that from a client now.";
-            case ClusterHealth.NoQuorum _ -> unlessRepairing(URGENT);
-            case ClusterHealth.Blind _ ->
+        var text = switch (Availability.of(seen, findings)) {
+            case Availability.Serving(var clear, var isHealthy) ->
+                isHealthy ? "" : describeService(clear) + " " + describeUrgency(clear);
+            case Availability.RefusingWrites(var clear) ->
+                (clear.isCorrupt() ? "Reads may fail too. " : "Reads and deletions work. ") + unlessRepairing(URGENT);
+            case Availability.NoReadyPod(var clear) ->
+                (clear.isCorrupt()
+                                ? "Reads may fail too. "
+                                : "Only clients that connect to the pods' own names still get an answer. ")
+                        + unlessRepairing(URGENT);
+            case Availability.MajorityClosed _,
+                    Availability.NoValidCertificate _,
+                    Availability.Unreachable _,
+                    Availability.NoQuorum _ -> unlessRepairing(URGENT);
+            case Availability.Split _ ->
                 "Clients may get different data from different members, and their writes may be lost. "
                         + unlessRepairing(URGENT);
+            case Availability.Defragmenting _ -> "";
+            case Availability.Unseen _ -> "I cannot tell whether reads and writes work. Check that from a client now.";
         };
         return text.isBlank() ? List.of() : List.of(Report.Row.text(text.strip()));
     }
 
     /// What this means for the programs that use etcd, for somebody who asks about them.
     public String describeClients() {
-        var unseen = "I see only etcd, and not its clients. ";
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
-            return StatusHeadline.mayBeBotSideOutage(seen, findings)
-                    ? unseen.strip()
-                    : unseen + "Kubernetes keeps its running pods without etcd, but cannot change or reschedule"
-                            + " anything.";
-        }
-        if (!clear.alarms().isEmpty()) {
-            return unseen + "Kubernetes keeps its running pods, but cannot change or reschedule anything.";
-        }
+        var kubernetes = switch (Availability.of(seen, findings)) {
+            case Availability.Serving(var clear, _) -> describeApiServers(clear);
+            case Availability.MajorityClosed(var clear) -> describeApiServers(clear);
+            case Availability.RefusingWrites _ ->
+                "Kubernetes keeps its running pods, but cannot change or reschedule anything.";
+            case Availability.NoQuorum _, Availability.Split _, Availability.Defragmenting _ ->
+                "Kubernetes keeps its running pods without etcd, but cannot change or reschedule anything.";
+            case Availability.NoReadyPod _, Availability.NoValidCertificate _, Availability.Unreachable _ ->
+                "If its API servers cannot connect, Kubernetes keeps its running pods, but cannot change or"
+                        + " reschedule anything.";
+            case Availability.Unseen _ -> "";
+        };
+        return ("I see only etcd, and not its clients. " + kubernetes).strip();
+    }
+
+    private String describeApiServers(ClusterHealth.Clear clear) {
         return unusableHosts(clear).isEmpty()
-                ? unseen.strip()
-                : unseen + "A Kubernetes API server works if it has the address of a member that is up. With kubeadm,"
+                ? ""
+                : "A Kubernetes API server works if it has the address of a member that is up. With kubeadm,"
                         + " each one uses only the member on its own host. Running pods are not affected.";
     }
 
     private String describeService(ClusterHealth.Clear clear) {
-        if (clear.isCorrupt()) {
-            return "Reads may fail too.";
-        }
-        if (new ClientAccess(seen).hasNoReadyPod()) {
-            return "Only clients that connect to the pods' own names still get an answer.";
-        }
-        if (!clear.alarms().isEmpty()) {
-            return "Reads and deletions work.";
-        }
-        if (new ClientAccess(seen).isOutage()) {
-            return "";
-        }
         if (isDataInDoubt(clear)) {
             return "Reads and writes work, but clients may get old or wrong data.";
         }
@@ -93,10 +95,8 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         if (mayMissMembers()) {
             return "";
         }
-        if (!clear.alarms().isEmpty()
-                || isDataInDoubt(clear)
+        if (isDataInDoubt(clear)
                 || anyFault(Findings::isMassDeletion)
-                || new ClientAccess(seen).isOutage()
                 || anyFault(finding -> finding.severity() == Severity.CRITICAL && finding.layer() != Layer.BOT)) {
             return unlessRepairing(URGENT);
         }

@@ -1,14 +1,12 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
-import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.question.StatusHeadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +52,17 @@ public record ClusterStatus(
         DEGRADED,
         HEALTHY;
 
+        static State of(Availability availability) {
+            if (availability instanceof Availability.Serving serving && serving.isHealthy()) {
+                return HEALTHY;
+            }
+            return switch (Service.of(availability)) {
+                case SERVING -> DEGRADED;
+                case REFUSING_WRITES, NO_NEW_CLIENTS, NO_QUORUM, SPLIT -> DOWN;
+                case UNKNOWN -> UNKNOWN;
+            };
+        }
+
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -64,16 +73,7 @@ public record ClusterStatus(
     }
 
     public State state() {
-        return seen.map(this::state).orElse(State.UNKNOWN);
-    }
-
-    private State state(ClusterState observed) {
-        if (!(observed.health() instanceof ClusterHealth.Clear clear)) {
-            return StatusHeadline.mayBeBotSideOutage(observed, findings()) ? State.UNKNOWN : State.DOWN;
-        }
-        if (!clear.alarms().isEmpty() || new ClientAccess(observed).isOutage()) {
-            return State.DOWN;
-        }
-        return Findings.areHealthy(observed, findings()) ? State.HEALTHY : State.DEGRADED;
+        return seen.map(observed -> State.of(Availability.of(observed, findings())))
+                .orElse(State.UNKNOWN);
     }
 }

@@ -1,16 +1,15 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
-import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import java.util.List;
@@ -24,7 +23,7 @@ final class IncidentAssessor {
             IncidentTopic topic, ClusterState seen, List<Finding> reported, List<Finding> polled) {
         var faults = reported.stream().filter(FaultFinder::countsAsFault).toList();
         return new IncidentEvent.Assessed(
-                findService(seen, reported.isEmpty() ? polled : reported),
+                Service.of(Availability.of(seen, reported.isEmpty() ? polled : reported)),
                 seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0),
                 faults.stream()
                         .filter(finding -> belongsTo(topic, finding, seen) || isLeadingCause(finding, faults))
@@ -65,19 +64,5 @@ final class IncidentAssessor {
             return IncidentFault.Role.DATA_LOSS;
         }
         return Findings.isOnlySymptom(finding) ? IncidentFault.Role.SYMPTOM : IncidentFault.Role.CAUSE;
-    }
-
-    private static Service findService(ClusterState seen, List<Finding> findings) {
-        return switch (seen.health()) {
-            case ClusterHealth.Clear clear when !clear.alarms().isEmpty() -> Service.REFUSING_WRITES;
-            case ClusterHealth.Clear _ -> new ClientAccess(seen).isOutage() ? Service.NO_NEW_CLIENTS : Service.SERVING;
-            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
-            when StatusHeadline.mayBeBotSideOutage(seen, findings) -> Service.UNKNOWN;
-            case ClusterHealth.NoQuorum _ ->
-                Findings.isQuorumUnknown(seen, findings) || Findings.isPausedByDefrag(seen, findings)
-                        ? Service.UNKNOWN
-                        : Service.NO_QUORUM;
-            case ClusterHealth.Blind _ -> Service.SPLIT;
-        };
     }
 }

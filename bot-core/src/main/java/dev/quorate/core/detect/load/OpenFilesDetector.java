@@ -26,9 +26,6 @@ public final class OpenFilesDetector implements Detector {
             "etcd is near its file descriptor limit, usually because of client connections.",
             "Find the client that leaks connections, or raise `LimitNOFILE`.");
 
-    /// etcd keeps this many for itself, and accepts no client beyond the rest.
-    private static final int RESERVED_DESCRIPTORS = 150;
-
     public static final LogPattern FILE_LIMIT_LINE = LogPattern.of("too many open files")
             .orFrom("etcd v3.4.23 etcdserver/metrics.go", "of (?:the )?file descriptors? (?:are|limit is) used");
 
@@ -64,14 +61,14 @@ public final class OpenFilesDetector implements Detector {
                         member.seen().at(),
                         Formats.groupThousands(open) + " of " + Formats.groupThousands(most) + " are open."))
                 .shownBy(member.logEvidence(FILE_LIMIT_LINE))
-                .meaning("etcd keeps the last " + RESERVED_DESCRIPTORS
+                .meaning("etcd keeps the last " + HostExam.EtcdProcess.RESERVED_FILES
                         + " for itself, so new clients hang before the limit is reached. Clients that are already"
                         + " connected keep working.")
                 .curedBy(cures(member)));
     }
 
     public static boolean isNearLimit(long open, long most) {
-        return most > 0 && (open >= most - RESERVED_DESCRIPTORS || open >= 0.8 * most);
+        return most > 0 && (open >= most - HostExam.EtcdProcess.RESERVED_FILES || open >= 0.8 * most);
     }
 
     public static List<Cure> cures(ObservedMember member) {

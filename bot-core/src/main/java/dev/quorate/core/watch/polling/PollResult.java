@@ -7,10 +7,10 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
-import dev.quorate.core.question.StatusHeadline;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -60,7 +60,7 @@ public record PollResult(
     public boolean isConclusive() {
         var isReached = !seen.answered().isEmpty()
                 || !silentHosts(EndpointView.Silence.REFUSED).isEmpty();
-        return hasQuorumRead() || (isReached && !StatusHeadline.mayBeBotSideOutage(seen, findings));
+        return hasQuorumRead() || (isReached && !(Availability.of(seen, findings) instanceof Availability.Unseen));
     }
 
     /// The hosts whose endpoints are silent in this way.
