@@ -291,9 +291,9 @@ final class DiagnosticsScriptTest {
         var begun = HostScript.EXAMINE.text().lines().filter(line -> line.startsWith("reading "));
 
         assertThat(begun.map(line -> line.substring("reading ".length())))
-                .containsExactlyElementsOf(Stream.concat(
-                                HostExam.UNREAD.unread().stream().map(Enum::name), Stream.of("NOTHING"))
-                        .toList());
+                .containsExactlyElementsOf(
+                        Stream.concat(HostExam.UNREAD.unread().stream().map(Enum::name), Stream.of("NOTHING"))
+                                .toList());
     }
 
     /// Runs a command after the script's functions.

@@ -144,7 +144,8 @@ public record ClientAccess(ClusterState seen) {
         var exam = seen.exam().hosts().get(host);
         return exam != null
                 && exam.process()
-                        .map(process -> process.state() == HostExam.EtcdProcess.State.RUNNING && process.isAtFileLimit())
+                        .map(process ->
+                                process.state() == HostExam.EtcdProcess.State.RUNNING && process.isAtFileLimit())
                         .orElse(exam.unread().contains(HostExam.Part.PROCESS));
     }
 }

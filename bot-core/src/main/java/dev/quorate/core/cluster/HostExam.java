@@ -72,10 +72,35 @@ public record HostExam(
                 BootFacts.UNKNOWN);
     }
 
-    public HostExam(List<LogLine> log, Map<Role, Symptoms.Certificate> certificates, List<FileSystem> disks, List<SizedFile> files,
-            Optional<Memory> memory, Optional<EtcdProcess> process, List<String> addresses, List<Listener> listeners,
-            Optional<StartTrial> nextStart, HostTimes timeline, List<PeerConnection> connections, HostLookups lookups, BootFacts boot) {
-        this(log, certificates, disks, files, memory, process, addresses, listeners, nextStart, timeline, connections, lookups, boot, Set.of());
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners,
+            Optional<StartTrial> nextStart,
+            HostTimes timeline,
+            List<PeerConnection> connections,
+            HostLookups lookups,
+            BootFacts boot) {
+        this(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                lookups,
+                boot,
+                Set.of());
     }
 
     public HostExam {
@@ -213,7 +238,10 @@ public record HostExam(
                 ofProcess.addresses,
                 ofProcess.listeners,
                 nextStart,
-                new HostTimes(ofSetup.timeline.booted(), source.apply(Part.LOG).timeline.ready(), ofSetup.timeline.files()),
+                new HostTimes(
+                        ofSetup.timeline.booted(),
+                        source.apply(Part.LOG).timeline.ready(),
+                        ofSetup.timeline.files()),
                 ofProcess.connections,
                 ofSetup.lookups,
                 source.apply(Part.BOOT).boot,

@@ -26,7 +26,8 @@ public record Past(
         this(members, events, deletion, List.of());
     }
 
-    public Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
+    public Past(
+            Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
         this(members, events, deletion, disks, Map.of());
     }
 

@@ -129,7 +129,8 @@ public record FailedReads(ClusterState seen) {
         return member.isPresent()
                 && seen.host(host).orElse(null) instanceof HostView.Unreached away
                 && (away.obstacle() == HostView.Obstacle.BOT_LATE
-                        || (Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.OTHER).contains(away.obstacle())
+                        || (Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.OTHER)
+                                        .contains(away.obstacle())
                                 && member.get().isSilent(EndpointView.Silence.REFUSED)));
     }
 

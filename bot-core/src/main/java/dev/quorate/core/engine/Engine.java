@@ -176,8 +176,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 people,
                 clock);
         watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
-        UnaryOperator<ClusterState> withHistory =
-                seen -> watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))));
+        UnaryOperator<ClusterState> withHistory = seen ->
+                watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
         var botQuestions = new BotQuestionHandler(

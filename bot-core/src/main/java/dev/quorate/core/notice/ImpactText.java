@@ -132,8 +132,9 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
         return switch (service) {
             case SERVING -> "Reads and writes worked" + when + ".";
             case REFUSING_WRITES -> "An alarm made etcd refuse writes" + when + ".";
-            case NO_NEW_CLIENTS -> "New clients could not connect" + when + "."
-                    + (hadQuorumWhile(service) ? " Open connections kept working." : "");
+            case NO_NEW_CLIENTS ->
+                "New clients could not connect" + when + "."
+                        + (hadQuorumWhile(service) ? " Open connections kept working." : "");
             case NO_QUORUM -> "The cluster had no quorum" + when + ". Reads and writes failed in that time.";
             case SPLIT -> "The members disagreed about the cluster" + when + ".";
             case UNKNOWN -> "Quorate could not tell whether reads and writes worked" + when + ".";

@@ -46,17 +46,19 @@ public final class StatusHeadline {
 
     private static String describeAlarmAndCount(ClusterHealth.Clear clear) {
         var alarm = clear.alarms().stream().findFirst();
-        return alarm.map(one -> ", but writes are refused (alarm " + one.kind() + ")").orElse("")
-                + ": " + clear.quorum().tally() + ".";
+        return alarm.map(one -> ", but writes are refused (alarm " + one.kind() + ")")
+                        .orElse("") + ": " + clear.quorum().tally() + ".";
     }
 
     private static String describeClosed(ClientAccess access, ClusterHealth.Clear clear) {
         if (access.closedHosts().isEmpty()) {
-            return " has a quorum, but I reach only " + clear.quorum().healthy() + " of its " + clear.quorum().voters()
+            return " has a quorum, but I reach only " + clear.quorum().healthy() + " of its "
+                    + clear.quorum().voters()
                     + " members. One more failure may stop it, and new clients probably fail at the others.";
         }
         return " is down for new clients: they cannot connect to "
-                + access.unreachableVoters(clear).size() + " of " + Amounts.count(clear.quorum().voters(), "member")
+                + access.unreachableVoters(clear).size() + " of "
+                + Amounts.count(clear.quorum().voters(), "member")
                 + ". It has a quorum, and open connections still work.";
     }
 

@@ -43,7 +43,11 @@ final class FaultDiagnoser {
 
     private record CachedAdvice(String signs, Advice advice) {}
 
-    FaultDiagnoser(ClusterReader cluster, Watch.SharedParts sharedParts, BackgroundObserver background, HostReadings readings) {
+    FaultDiagnoser(
+            ClusterReader cluster,
+            Watch.SharedParts sharedParts,
+            BackgroundObserver background,
+            HostReadings readings) {
         this.readings = readings;
         this.cluster = cluster;
         this.background = background;
@@ -106,8 +110,9 @@ final class FaultDiagnoser {
         var deadline = subject.due().plus(isCertain ? wait : pollInterval.minus(wait));
         var left =
                 Collections.min(List.of(wait, deadline.minus(environment.clock().elapsed())));
-        var withHosts =
-                background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left).map(readings::exchange);
+        var withHosts = background
+                .await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left)
+                .map(readings::exchange);
         if (withHosts.isPresent()) {
             return explain(subject, new FaultFinder(poll, rules), withHosts.get())
                     .map(found -> assess(found, subject, poll, withHosts.get()))
@@ -119,7 +124,8 @@ final class FaultDiagnoser {
                                 && environment.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
         var keys = subject.fault().marks().keySet();
         return isOverdue
-                ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, Completeness.PENDING, List.of()))
+                ? Optional.of(new FaultExplanation(
+                        IncidentText.reportWithoutCause(poll), keys, Completeness.PENDING, List.of()))
                 : Optional.empty();
     }
 
@@ -151,7 +157,10 @@ final class FaultDiagnoser {
                         var marks = new HashSet<>(withHosts.marks().keySet());
                         marks.addAll(subject.news());
                         return new FaultExplanation(
-                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, Completeness.COMPLETE, shown.rows());
+                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown),
+                                marks,
+                                Completeness.COMPLETE,
+                                shown.rows());
                     });
         }
         var shown = findingsOn(subject.topic(), all).stream()

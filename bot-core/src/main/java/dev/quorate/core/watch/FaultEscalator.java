@@ -216,7 +216,8 @@ final class FaultEscalator {
     private boolean hasChanged(ActiveFault fault, TopicState state, Round round) {
         var dueSoon = state.timer.timeUntilDue(fault).filter(left -> left.compareTo(pollInterval) <= 0);
         return state.explainedSignature.isEmpty()
-                || (state.hasFailedReads && round.elapsed().minus(state.explainedAt).compareTo(REREAD_DELAY) >= 0)
+                || (state.hasFailedReads
+                        && round.elapsed().minus(state.explainedAt).compareTo(REREAD_DELAY) >= 0)
                 || (!state.explainedSignature.get().equals(changeSignature(fault, round))
                         && round.elapsed().minus(state.explainedAt).compareTo(pollInterval) >= 0
                         && dueSoon.isEmpty());
@@ -232,8 +233,8 @@ final class FaultEscalator {
         explainer.explain(subject).ifPresent(found -> {
             state.explainedSignature = Optional.empty();
             tell.accept(found);
-            state.explainedSignature =
-                    Optional.of(changeSignature(subject.fault(), round)).filter(_ -> found.completeness() != Completeness.PENDING);
+            state.explainedSignature = Optional.of(changeSignature(subject.fault(), round))
+                    .filter(_ -> found.completeness() != Completeness.PENDING);
             state.hasFailedReads = found.completeness() == Completeness.READS_FAILED;
             state.explainedAt = round.elapsed();
         });

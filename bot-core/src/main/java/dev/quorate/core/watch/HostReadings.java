@@ -32,7 +32,8 @@ final class HostReadings {
                 member.setValue(seen.at());
                 readings.compute(
                         member.getKey(),
-                        (host, _) -> new FailedReads(withEarlier).updateReading(host).orElse(null));
+                        (host, _) ->
+                                new FailedReads(withEarlier).updateReading(host).orElse(null));
             }
         }
         return withEarlier;

@@ -47,7 +47,8 @@ final class AvailabilityTest {
             Service.REFUSING_WRITES,
             new Outputs(".*writes are refused.*", ".*refuse writes[.]", Set.of(State.DOWN)),
             Service.NO_NEW_CLIENTS,
-            new Outputs(".*(down for new clients|new clients probably fail).*", ".*cannot connect.*", Set.of(State.DOWN)),
+            new Outputs(
+                    ".*(down for new clients|new clients probably fail).*", ".*cannot connect.*", Set.of(State.DOWN)),
             Service.NO_QUORUM,
             new Outputs(".*reads and writes fail[.]", ".*reads and writes fail[.]", Set.of(State.DOWN)),
             Service.SPLIT,
@@ -61,14 +62,29 @@ final class AvailabilityTest {
         var expired = silence(Ward.secured().withoutSsh(), Silence.TLS, 3).allShow("expired", true);
         return Stream.of(
                 argumentSet("healthy", new Ward().seen(), Service.SERVING),
-                argumentSet("one member is down", silence(new Ward(), Silence.REFUSED, 1).seen(), Service.SERVING),
-                argumentSet("alarm", Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE).state(), Service.REFUSING_WRITES),
-                argumentSet("two ports are closed", Ward.secured().port(1, CLOSED).port(3, CLOSED).seen(), Service.NO_NEW_CLIENTS),
+                argumentSet(
+                        "one member is down",
+                        silence(new Ward(), Silence.REFUSED, 1).seen(),
+                        Service.SERVING),
+                argumentSet(
+                        "alarm",
+                        Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE).state(),
+                        Service.REFUSING_WRITES),
+                argumentSet(
+                        "two ports are closed",
+                        Ward.secured().port(1, CLOSED).port(3, CLOSED).seen(),
+                        Service.NO_NEW_CLIENTS),
                 argumentSet("invalid certificates everywhere", expired.seen(), Service.NO_NEW_CLIENTS),
-                argumentSet("running members refuse", silence(new Ward(), Silence.REFUSED, 3).seen(), Service.NO_NEW_CLIENTS),
+                argumentSet(
+                        "running members refuse",
+                        silence(new Ward(), Silence.REFUSED, 3).seen(),
+                        Service.NO_NEW_CLIENTS),
                 argumentSet("clients have taken all connections", withOpenFiles(874), Service.NO_NEW_CLIENTS),
                 argumentSet("all members hang", withOpenFiles(30), Service.NO_QUORUM),
-                argumentSet("nothing answers", silence(new Ward().withoutSsh(), Silence.TIMEOUT, 3).seen(), Service.UNKNOWN));
+                argumentSet(
+                        "nothing answers",
+                        silence(new Ward().withoutSsh(), Silence.TIMEOUT, 3).seen(),
+                        Service.UNKNOWN));
     }
 
     @ParameterizedTest
@@ -81,7 +97,8 @@ final class AvailabilityTest {
     @EnumSource
     void the_outputs_agree_however_many_members_are_silent_in_whatever_way(Silence kind) {
         for (var count = 1; count <= 3; count++) {
-            for (var ward : List.of(new Ward(), new Ward().withoutSsh(), Ward.secured().allShow("expired", true))) {
+            for (var ward :
+                    List.of(new Ward(), new Ward().withoutSsh(), Ward.secured().allShow("expired", true))) {
                 var _ = assertOutputsAgree(silence(ward, kind, count).seen());
             }
         }
@@ -100,17 +117,26 @@ final class AvailabilityTest {
 
     private static Service assertOutputsAgree(ClusterState seen) {
         var findings = Findings.detect(seen);
-        var service = IncidentAssessor.assess(IncidentTopic.MEMBERS, seen, findings, List.of()).service();
+        var service = IncidentAssessor.assess(IncidentTopic.MEMBERS, seen, findings, List.of())
+                .service();
         var expected = Objects.requireNonNull(EXPECTED.get(service));
         var headline = StatusHeadline.of(seen, findings);
-        var inventory = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT)).inventory(List.of("console:ops"));
+        var inventory =
+                new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT)).inventory(List.of("console:ops"));
         var status = new ClusterStatus(
-                inventory, true, Optional.of(seen), headline, new Advice(findings, Optional.empty()), Past.NONE, Optional.empty());
+                inventory,
+                true,
+                Optional.of(seen),
+                headline,
+                new Advice(findings, Optional.empty()),
+                Past.NONE,
+                Optional.empty());
         assertThat(headline).as("%s", service).matches(expected.headline());
         assertThat(HealthText.describeNow(seen)).as(headline).matches(expected.ofRun());
         assertThat(status.state()).as(headline).isIn(expected.states());
         if (service != Service.SERVING) {
-            assertThat(new UrgencyText(seen, findings).rows()).noneMatch(row -> row.text().startsWith("Reads and writes work"));
+            assertThat(new UrgencyText(seen, findings).rows())
+                    .noneMatch(row -> row.text().startsWith("Reads and writes work"));
         }
         return service;
     }

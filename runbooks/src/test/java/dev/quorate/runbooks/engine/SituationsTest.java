@@ -282,7 +282,8 @@ final class SituationsTest {
         bot.cluster.wipeMemberData(2);
         var question = "would restoring from backup lose any writes";
         assertThat(ask(question))
-                .containsSubsequence("is degraded", "A restore stops the cluster, and loses every write", "replace member");
+                .containsSubsequence(
+                        "is degraded", "A restore stops the cluster, and loses every write", "replace member");
         bot.plan(REPLACE);
         assertThat(ask(question)).startsWith("A restore stops the cluster").contains("The open plan is no restore.");
     }

@@ -246,7 +246,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         var disk = disks.get(host.address().value());
         return showsLogs
-                ? cluster.readDiagnostics(host, deadline).map(exam -> disk == null ? exam : exam.with(disk)).map(examinesAs)
+                ? cluster.readDiagnostics(host, deadline)
+                        .map(exam -> disk == null ? exam : exam.with(disk))
+                        .map(examinesAs)
                 : Optional.empty();
     }
 

@@ -29,7 +29,7 @@ class FailedReadsTest {
     private static final HostExam.FileSystem FULL_DISK =
             new HostExam.FileSystem("/", "/dev/vda1", 1L << 30, 0, 0, 0, false, List.of());
 
-    private enum Failure {
+    enum Failure {
         FILE_LIST,
         ALL_DIAGNOSTICS,
         LOOK
@@ -193,7 +193,10 @@ class FailedReadsTest {
 
     private Finding diagnose() throws InterruptedException {
         var answer = bot.reply("alice", "diagnose");
-        return ((Notice.Reported) (answer instanceof Notice.Timed timed ? timed.answer() : answer)).report().findings().getFirst();
+        return ((Notice.Reported) (answer instanceof Notice.Timed timed ? timed.answer() : answer))
+                .report()
+                .findings()
+                .getFirst();
     }
 
     private void stopWithFullDisk() throws InterruptedException {

@@ -125,7 +125,8 @@ final class ConsoleRoom {
     private boolean markShown(Notice.Incident incident) {
         var findings = incident.report().findings().stream()
                 .filter(Finding::matters)
-                .map(one -> new ShownFinding(one.code(), one.subject(), !one.cures().isEmpty()))
+                .map(one ->
+                        new ShownFinding(one.code(), one.subject(), !one.cures().isEmpty()))
                 .collect(Collectors.toSet());
         var before = switch (incident.stage()) {
             case BEGUN, CHANGED -> shownFindings.put(incident.id(), findings);

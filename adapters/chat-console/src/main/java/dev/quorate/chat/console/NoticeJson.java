@@ -100,7 +100,9 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
             case BEGUN, OVER -> {}
             case CHANGED -> {
                 if (!hasNewFinding) {
-                    line.put(ConsoleProtocol.BRIEF_FIELD, report.rows().getFirst().text());
+                    line.put(
+                            ConsoleProtocol.BRIEF_FIELD,
+                            report.rows().getFirst().text());
                 }
             }
             case REPLACED -> line.put(ConsoleProtocol.BRIEF_FIELD, "");
