@@ -297,6 +297,29 @@ public record ClusterState(
                         .isPresent();
     }
 
+    /// Whether this host holds a restored snapshot that has never served, and so has no write of its own. The log of a
+    /// running etcd may be unread, but a restore gives its database one entry for each member.
+    public boolean holdsUnusedRestore(Address host) {
+        var data = data(host).filter(found -> found.wal().isPresent()).orElse(null);
+        var stored = database(host).filter(found -> found.revision() > 1).orElse(null);
+        if (data == null || stored == null || findAnswerAt(host).isPresent()) {
+            return false;
+        }
+        return data.end().isPresent()
+                ? data.end().get().term() <= 1
+                : stored.index() > 0 && stored.index() <= endpoints.size();
+    }
+
+    /// Whether a cluster without quorum has such a restore on this host, under an id that it has never had. That data
+    /// is only a copy of somebody's file, and no member's.
+    public boolean holdsForeignRestore(Address host) {
+        return clusterIdOn(host)
+                        .filter(id -> !lineage.accepts(id) && !lineage.knows(id))
+                        .isPresent()
+                && holdsUnusedRestore(host)
+                && health() instanceof ClusterHealth.NoQuorum;
+    }
+
     public ClusterState with(Lineage known) {
         return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside, exam, schedule);
     }

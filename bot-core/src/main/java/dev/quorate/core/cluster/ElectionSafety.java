@@ -332,7 +332,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     private Stream<Address> relevantHosts() {
         return seen.addresses().stream()
                 .filter(host -> host.equals(start.host())
-                        || (!start.givenUp().contains(host) && (isRejoin() || !seen.isRetired(host))));
+                        || (!start.givenUp().contains(host)
+                                && !seen.holdsForeignRestore(host)
+                                && (isRejoin() || !seen.isRetired(host))));
     }
 
     private boolean isClusterNonEmpty() {

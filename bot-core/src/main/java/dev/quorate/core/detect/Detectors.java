@@ -23,6 +23,7 @@ import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.data.QuotaDetector;
 import dev.quorate.core.detect.data.QuotaForecastDetector;
+import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.host.BadSettingsCause;
@@ -188,6 +189,7 @@ public final class Detectors {
                 new DnsFailureCause(),
                 new BlockedPeerPortCause(),
                 new MisplacedWalCause(),
+                new UnfinishedRestoreCause(),
                 new ChangedDataDirCause(),
                 new WipedDataCause(),
                 new ForeignDataCause(),

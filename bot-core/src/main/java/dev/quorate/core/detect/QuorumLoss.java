@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -17,8 +18,8 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
-import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
+import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.loss.OwnBackup;
@@ -261,7 +262,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         if (codes.contains(WipedDataCause.DATA_ROLLED_BACK)) {
             return "is a copy that may lack writes";
         }
-        if (codes.contains(MisplacedWalCause.OLD_WAL)) {
+        if (codes.stream().anyMatch(UnfinishedRestoreCause::isHalfRestored)) {
             return "is only half restored";
         }
         return hasDamagedData(host) ? "is damaged" : "does not fit this cluster";
@@ -325,6 +326,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     source.recoverCommand(survivor.get())));
         }
         var reach = source.findBetterRestore(survivor);
+        if (isHalfRestoredBeyond(survivor)) {
+            return adviseRestoreAgain(reach);
+        }
         if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
         }
@@ -348,9 +352,6 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
 
-        if (survivor.isEmpty() && found.stream().anyMatch(one -> one.code().equals(MisplacedWalCause.OLD_WAL))) {
-            return adviseRestoreAgain(reach);
-        }
         var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
         var restore = reach.<Cure>map(one -> RebuildSource.offer(
                         (survivor.isEmpty() ? searchOrRestore : "Restore")
@@ -376,10 +377,21 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                 .toList());
     }
 
+    /// Whether a restore by hand has failed, and its snapshot has more than the best member's own data.
+    private boolean isHalfRestoredBeyond(Optional<Address> survivor) {
+        long kept = survivor.flatMap(host -> Copy.on(host, seen))
+                .map(copy -> copy.extent().revision())
+                .orElse(survivor.isEmpty() ? 0 : Long.MAX_VALUE);
+        return seen.addresses().stream()
+                .filter(host -> found.stream()
+                        .anyMatch(one -> one.isOn(host) && UnfinishedRestoreCause.needsSnapshotAgain(one, seen)))
+                .anyMatch(host -> seen.database(host).map(DatabaseEnd::revision).orElse(1L) > kept);
+    }
+
     /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.
     private List<Cure> adviseRestoreAgain(Optional<RestoreReach> reach) {
-        var again = new Cure.ByHand("Let me restore the same snapshot again. I put each log into its wal-dir, and keep"
-                + " the present files as a backup. " + OwnBackup.describeHandOver(seen));
+        var again = new Cure.ByHand("Let me restore the same snapshot on all hosts. I keep their present files as a"
+                + " backup. " + OwnBackup.describeHandOver(seen));
         var own = reach.map(one -> new Cure.Command(
                 "Or restore my own backup instead, which goes up to " + one.describe() + ".",
                 new RebuildSource(seen).restoreCommand(one),

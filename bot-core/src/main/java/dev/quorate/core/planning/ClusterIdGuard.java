@@ -33,6 +33,7 @@ public final class ClusterIdGuard {
             when SplitBrain.detect(seen).isPresent() && findHostWithOwnWal(seen).isPresent() -> Optional.empty();
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
+                        .filter(host -> !seen.holdsForeignRestore(host.address()))
                         .flatMap(host -> Lineage.logOn(host)
                                 .filter(id -> !isOwnId(seen, id))
                                 .map(id -> refuseForeignWal(seen, host, id))

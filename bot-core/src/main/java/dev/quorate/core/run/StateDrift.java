@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Effects.Fact;
@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 /// - the quorum that the restart of a member costs a cluster of one or two
 /// - all facts about the members of a restored cluster that is expected to refuse our login
 /// - a new pod, template or ConfigMap, as far as [PodDrift] allows it
+/// - the health of a member that the plan joins, and the quorum that depends on it
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class StateDrift {
     private StateDrift() {}
@@ -125,6 +126,7 @@ public final class StateDrift {
                 .filter(difference -> !isStartedByBoot(plan, now, difference))
                 .filter(difference -> !isPlannedAlarmChange(plan, lastBegun, difference))
                 .filter(difference -> !isPlannedPromotion(plan, lastBegun, difference))
+                .filter(difference -> !isJoinedMemberRestarting(plan, difference))
                 .filter(difference -> !isHarmlessManifest(plan, difference))
                 .filter(difference ->
                         !(PodDrift.isAboutPod(difference) && PodDrift.isHarmless(plan, lastBegun, difference)))
@@ -240,7 +242,7 @@ public final class StateDrift {
     private static boolean isSplitOver(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         return baseline.isSplit()
                 && (plan.clusterId().hex().equals(now.facts().get("cluster"))
-                        || (hasNoQuorum(now) && plan.step(1).before() instanceof CureCheck.NeverJoined))
+                        || (hasNoQuorum(now) && findJoinedMember(plan).isPresent()))
                 && effectsSoFar(plan, lastBegun).anyMatch(Effects::stops);
     }
 
@@ -251,17 +253,26 @@ public final class StateDrift {
                 && plan.steps().subList(0, lastBegun).stream()
                         .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                 || plan.causesOutage(step)
-                                || restartsNeededMember(plan, step)
+                                || (step.effects().stops()
+                                        && !plan.start().quorum().holds()
+                                        && findJoinedMember(plan).isPresent())
                                 || (step.risk() == Risk.DISASTER
                                         && step.effects().quorum() instanceof Change.AddVoter));
     }
 
-    /// The member whose join has brought the quorum back may need a restart to drop its temporary settings.
-    private static boolean restartsNeededMember(Plan plan, Step step) {
-        return step.before() instanceof ClusterCheck.Answers
-                && step.effects().stops()
-                && plan.risk() != Risk.DISASTER
-                && !plan.start().quorum().holds();
+    /// Returns the member that somebody else has added, and that this plan joins.
+    private static Optional<MemberId> findJoinedMember(Plan plan) {
+        return plan.steps().stream()
+                .flatMap(step -> step.before() instanceof CureCheck.NeverJoined(_, var member)
+                        ? Stream.of(member)
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /// That member may need a restart to drop its temporary settings.
+    private static boolean isJoinedMemberRestarting(Plan plan, Fingerprint.Difference difference) {
+        return List.of("health", "version").contains(difference.kind())
+                && findJoinedMember(plan).map(MemberId::hex).equals(Optional.of(difference.subject()));
     }
 
     /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The

@@ -176,7 +176,7 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
 
     private Plan plan(PlanContext now, JoinSteps joining) {
         var steps = new ArrayList<Step>();
-        if (hasQuorum() && unstarted().seen().health() instanceof ClusterHealth.Clear) {
+        if (unstarted().seen().health() instanceof ClusterHealth.Clear) {
             steps.add(now.snapshotStep());
         }
         steps.addAll(joining.joinAsAdded(member()));

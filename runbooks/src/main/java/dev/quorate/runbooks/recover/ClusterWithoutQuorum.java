@@ -113,7 +113,14 @@ public final class ClusterWithoutQuorum {
                 .filter(one -> !survivors.contains(one) && !one.isEmpty() && !one.isUnread())
                 .map(one -> one.address() + " has data from before a restore: " + one.describeDataExtent()
                         + ". That data is neither used nor deleted.");
-        return Stream.concat(outdated, describeRetiredHosts().stream()).toList();
+        var restored = seen.addresses().stream()
+                .filter(seen::holdsForeignRestore)
+                .map(host -> host + " has a snapshot of revision "
+                        + seen.database(host).orElseThrow().revision()
+                        + " that was restored by hand. That data is neither used nor deleted.");
+        return Stream.of(outdated, restored, describeRetiredHosts().stream())
+                .flatMap(sentences -> sentences)
+                .toList();
     }
 
     private List<String> describeRetiredHosts() {
@@ -192,7 +199,7 @@ public final class ClusterWithoutQuorum {
         var all = seen.hosts().stream()
                 .flatMap(host -> Launcher.of(host, seen).stream())
                 .flatMap(place -> SurvivingMember.findOn(place, seen, expected).stream())
-                .filter(one -> !seen.isRetired(one.address()))
+                .filter(one -> !seen.isRetired(one.address()) && !seen.holdsForeignRestore(one.address()))
                 .toList();
         return Copy.furthestFirst(all, SurvivingMember::copy);
     }

@@ -99,7 +99,7 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
         return "While " + place.address() + " catches up, its database could grow past the quota of "
                 + Amounts.bytes(quota)
                 + " and raise the NOSPACE alarm, which blocks all writes. So it joins with its quota turned off."
-                + " Before I promote it, I restart it twice: once to defragment it, and once to turn the quota back"
+                + " When it has caught up, I restart it twice: once to defragment it, and once to turn the quota back"
                 + " on.";
     }
 

@@ -78,13 +78,13 @@ record SystemdJoin(SystemdLauncher launcher, UnitOverrides overrides, Url peerUr
         var steps = new ArrayList<Step>();
         steps.add(VerifySteps.waitUntil(
                 peerUrl.toString(),
-                "Wait until the learner on " + at + " has replayed the Raft log",
+                "Wait until the new member on " + at + " has replayed the Raft log",
                 new SpaceCheck.Replayed(peerUrl),
                 3600));
         steps.add(HostSteps.stopAndMask(place(), Risk.CHANGING, answers()).forGood());
         HostSteps.installOverride(place(), overrides, new Check.Anything(), Risk.CHANGING)
                 .forEach(step -> steps.add(step.forGood()));
-        var title = "Defragment the learner on " + at + " and start it";
+        var title = "Defragment the new member on " + at + " and start it";
         steps.add(HostSteps.startAgain(place(), title, peerUrl, answers(), Risk.CHANGING));
         steps.add(VerifySteps.belowQuota(at.value(), peerUrl, quotaOverride.quota()));
         return steps;

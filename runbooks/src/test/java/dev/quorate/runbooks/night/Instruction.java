@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,7 +23,7 @@ sealed interface Instruction {
     /// `minor` is as in `3.5`.
     record Install(int host, String minor) implements Instruction {}
 
-    String NO_SNAPSHOT = "I have no snapshot of this cluster";
+    String HAND_OVER = "Then ask `restore cluster from NAME`";
 
     String ONE_AT_A_TIME = "turn on one host at a time";
 
@@ -51,9 +50,6 @@ sealed interface Instruction {
     /// Returns the work by hand up to the first command, and that command. It ends earlier where the answer says to
     /// ask again.
     static List<Instruction> in(String answer, boolean areHostsComingBack) {
-        if (answer.contains(NO_SNAPSHOT)) {
-            return List.of(new HandOver(), new Type("restore cluster from " + SimulatedAdministrator.BACKUP));
-        }
         var choice = CHOICE.matcher(answer);
         var text =
                 choice.find() ? answer.substring(0, choice.start()) + choice.group(areHostsComingBack ? 1 : 2) : answer;

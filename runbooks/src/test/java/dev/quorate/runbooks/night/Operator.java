@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.night;
 
+import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import dev.quorate.runbooks.night.Night.Moment;
 import dev.quorate.runbooks.night.Night.Task;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ public final class Operator {
     private final Runs runs;
     private final List<String> events = new ArrayList<>();
     private final List<String> followed = new ArrayList<>();
-    /// Gives the bot the operator's own snapshot, if they have one.
+    /// The writes in the operator's own snapshot, and how that gets to the bot.
+    private Writes ownBackup = Writes.NONE;
+
     private Runnable handOver = () -> {};
 
     private Operator(Night night, Stage stage) {
@@ -81,13 +84,12 @@ public final class Operator {
             faults.ownCommand(command.words(), repair.restores(), () -> command.effect().accept(memory));
             room.readUnread();
         }
+        ownBackup = Writes.of(Arrays.stream(memory.administrator.savedWrites()));
         handOver = memory.administrator::handOverSnapshot;
         var deadEnd = followAdvice(Optional.empty());
         faults.inspect();
         var truth = stage.inspect();
-        var wanted = repair.restores()
-                ? Writes.of(Arrays.stream(memory.administrator.savedWrites()))
-                : truth.acknowledged();
+        var wanted = repair.restores() ? ownBackup : truth.acknowledged();
         var missing = wanted.minus(truth.served().orElse(Writes.NONE));
         var voters = stage.hostsIfAllServe().size();
         if (deadEnd.isEmpty() && (!missing.isEmpty() || !repair.voters().contains(voters))) {
@@ -233,9 +235,20 @@ public final class Operator {
     }
 
     private List<Instruction> instructionsIn(String text) {
+        if (text.contains(Instruction.HAND_OVER) && hasMoreInOwnBackup()) {
+            var restore = new Instruction.Type("restore cluster from " + SimulatedAdministrator.BACKUP);
+            return List.of(new Instruction.HandOver(), restore);
+        }
         return night.cluster().isStatefulSet()
                 ? PodInstructions.in(text, areHostsComingBack())
                 : Instruction.in(text, areHostsComingBack());
+    }
+
+    private boolean hasMoreInOwnBackup() {
+        return !ownBackup.isEmpty()
+                && !ownBackup
+                        .minus(stage.inspect().served().orElse(Writes.NONE))
+                        .isEmpty();
     }
 
     /// Nobody can make a cluster without a host.

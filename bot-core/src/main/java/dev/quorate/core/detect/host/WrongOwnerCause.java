@@ -63,6 +63,7 @@ public final class WrongOwnerCause implements HostCause {
         return !host.view().facts().wrongDataOwners().isEmpty()
                 && (!host.isMember()
                         || !host.hasWal()
+                        || host.seen().holdsForeignRestore(host.address())
                         || JoinAdvice.at(host.address(), host.seen()).isPresent());
     }
 

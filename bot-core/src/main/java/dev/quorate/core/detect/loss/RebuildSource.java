@@ -73,6 +73,7 @@ public record RebuildSource(ClusterState seen) {
         var hosts = Stream.concat(seen.voterHosts().stream().sorted(), seen.addresses().stream())
                 .distinct()
                 .filter(host -> !seen.isRetired(host) && !away.contains(host) && mayHaveData(host))
+                .filter(host -> !seen.holdsForeignRestore(host))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen));
     }

@@ -1,0 +1,54 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+
+/// Somebody has restored a snapshot on the host, and the restored cluster has never served.
+public final class UnfinishedRestoreCause implements HostCause {
+    private static final Code CODE = new Code(
+            "restore-not-finished",
+            Layer.DATA,
+            Severity.WARNING,
+            "After `snapshot restore`, the members find no leader, or log \"cluster ID mismatch\".",
+            "The snapshot was restored on too few hosts, or these were not started.",
+            "`restore cluster from SNAPSHOT` with the same file, or `recover cluster from X` if a host has more.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var at = host.address();
+        var isForeign = host.seen().holdsForeignRestore(at);
+        var cannotVote = host.findDataDefect().equals(Optional.of(StartSafety.Defect.EMPTY));
+        if (!host.isMember() || !host.seen().holdsUnusedRestore(at) || !(isForeign || cannotVote)) {
+            return Optional.empty();
+        }
+        var revision = host.seen().database(at).orElseThrow().revision();
+        var finding = CODE.on(at, at + " holds a restored snapshot, and that restore was not finished.")
+                .shownBy(host.evidence("Its data has revision " + revision
+                        + (isForeign ? " and a new cluster id" : "") + ", and has never had a leader."));
+        return Optional.of(new DataLossCures(host).addCures(finding));
+    }
+
+    /// Whether this finding is about a restore by hand, from whose result no plan can go on.
+    public static boolean needsSnapshotAgain(Finding finding, ClusterState seen) {
+        return finding.code().equals(MisplacedWalCause.OLD_WAL)
+                || (finding.subject() instanceof Subject.Host(var host) && seen.holdsForeignRestore(host));
+    }
+
+    public static boolean isHalfRestored(Code code) {
+        return code.equals(CODE) || code.equals(MisplacedWalCause.OLD_WAL);
+    }
+}
