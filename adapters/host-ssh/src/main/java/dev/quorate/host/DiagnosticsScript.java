@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
@@ -81,7 +82,8 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 listStartupFiles(),
                 findUser(),
                 listRequiredPaths(),
-                listAdvertisedNames()));
+                listAdvertisedNames(),
+                listSettingsFiles()));
         arguments.addAll(new TreeSet<>(certificatePaths().values()));
         return ScriptCommand.of(HostScript.EXAMINE, arguments.toArray(String[]::new))
                 .withWalDirectory(walDirectory.orElse(""));
@@ -111,6 +113,16 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 .flatMap(paths -> paths)
                 .filter(path -> path.matches(PLAIN_PATH))
                 .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    /// A script comes last, because what it sets overrides the unit.
+    private String listSettingsFiles() {
+        var hasScript = !host.facts().symptoms().scriptFlags().isEmpty();
+        return host.unit().stream()
+                .flatMap(unit -> Stream.concat(
+                        HostSettings.listFiles(unit).stream(), hasScript ? Stream.of(unit.script()) : Stream.empty()))
+                .filter(path -> path.matches(PLAIN_PATH))
                 .collect(Collectors.joining(" "));
     }
 

@@ -176,6 +176,40 @@ final class DiagnosticsScriptTest {
     }
 
     @Test
+    void settings_are_found_by_name_and_line_and_no_value_leaves_the_host() throws Exception {
+        var unit = Files.writeString(temporary.resolve("etcd.service"), """
+            [Service]
+            # Environment=ETCD_OLD=hunter2
+            Environment=ETCD_NAME=hunter2 "ETCD_DATA_DIR=/hunter2" PASSWORD=hunter2=
+            ExecStart=/usr/bin/etcd -debug \\
+              --initial-cluster hunter2=http://a ${ETCD_MORE}
+            """);
+        var config = Files.writeString(temporary.resolve("etcd.yml"), """
+            name: hunter2
+            peer-transport-security:
+              cert-file: /hunter2
+            """);
+
+        var out = run("unit=none;  settings " + unit + " /none " + config);
+
+        assertThat(out).doesNotContain("hunter2");
+        assertThat(new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
+                        .parse(Map.of())
+                        .lookups()
+                        .settingLines())
+                .map(line -> Path.of(line.file()).getFileName() + ":" + line.line() + " " + line.name())
+                .containsExactly(
+                        "etcd.service:3 ETCD_NAME",
+                        "etcd.service:3 ETCD_DATA_DIR",
+                        "etcd.service:4 ExecStart=",
+                        "etcd.service:4 --debug",
+                        "etcd.service:5 --initial-cluster",
+                        "etcd.yml:1 name",
+                        "etcd.yml:2 peer-transport-security",
+                        "etcd.yml:3 peer-transport-security.cert-file");
+    }
+
+    @Test
     void what_the_user_may_open_is_read() {
         var lookups = exam("user", "yes", "access", "READ DENIED 9 /a/key\nENTER DENIED 9 /a\nREAD MISSING 0 /a/ca")
                 .lookups();

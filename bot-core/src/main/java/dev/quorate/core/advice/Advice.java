@@ -1,5 +1,6 @@
 package dev.quorate.core.advice;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -19,9 +20,30 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
         findings = List.copyOf(findings);
     }
 
-    /// The next step, in the order to follow it.
+    /// The next step, in the order to follow it. It ends with what to type next.
     public List<Cure> nextStep() {
-        return first.map(Finding::cures).orElse(List.of());
+        return first.map(finding -> endWithCommand(finding.cures())).orElse(List.of());
+    }
+
+    /// Returns `first` with the whole next step as its cures.
+    public Optional<Finding> firstWithNextStep() {
+        return first.map(finding -> finding.withCures(nextStep()));
+    }
+
+    /// After work by hand, only a new diagnosis can tell how to go on. It gets no button, since the work comes first.
+    private static List<Cure> endWithCommand(List<Cure> cures) {
+        var all = new ArrayList<>(cures);
+        if (!all.isEmpty()) {
+            switch (all.getLast()) {
+                case Cure.Command _ -> {}
+                case Cure.ByHand _ ->
+                    all.add(new Cure.Command(
+                            "Afterwards, let me check again.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS));
+                case Cure.Choice(var words, var yes, var no) ->
+                    all.set(all.size() - 1, new Cure.Choice(words, endWithCommand(yes), endWithCommand(no)));
+            }
+        }
+        return all;
     }
 
     /// The commands of the chat in the next step.
@@ -32,10 +54,8 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     /// The next step in words. Where several things are wrong, it begins with the host that it is about.
     public List<Report.Row> rows() {
         var rows = new ArrayList<Report.Row>();
-        first.ifPresent(finding -> {
-            describeFirstHost(finding).map(Report.Row::text).ifPresent(rows::add);
-            rows.addAll(FindingText.cures(finding));
-        });
+        describeFirstHost().map(Report.Row::text).ifPresent(rows::add);
+        firstWithNextStep().map(FindingText::cures).ifPresent(rows::addAll);
         return rows;
     }
 
@@ -45,6 +65,7 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     }
 
     private Optional<String> describeFirstHost(Finding finding) {
+        var ending = nextStep().equals(finding.cures()) ? " When they are done, ask `diagnose` for the next step." : "";
         var others = findings.stream()
                 .filter(other -> other.matters()
                         && !Findings.isAboutSnapshots(other)
@@ -53,7 +74,7 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))
                 ? FindingText.alsoNeededOn(finding, findings)
                         .or(() -> Optional.of("There is more than one problem. The steps below deal with " + host
-                                + " first. When they are done, ask `diagnose` for the next step."))
+                                + " first." + ending))
                 : Optional.empty();
     }
 }

@@ -58,7 +58,7 @@ enum SettingFact implements ErrorFact {
                 var text = read(unit.get(), flag)
                         .map(value -> " is " + format(value, unit.get()))
                         .orElse(" is not set, so it has the default, " + byDefault);
-                byText.computeIfAbsent(member.locateSetting(flag) + text, _ -> new ArrayList<>())
+                byText.computeIfAbsent(member.settings().locate(flag).describe() + text, _ -> new ArrayList<>())
                         .add(member);
             }
         }

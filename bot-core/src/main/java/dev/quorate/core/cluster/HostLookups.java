@@ -10,13 +10,28 @@ import java.util.stream.Stream;
 /// - `paths`: of an etcd that is not up, the files that its start opens and the directories above them
 /// - `hasUser`: whether the unit's user exists
 /// - `unresolved`: the names in its advertised client URLs that the host cannot resolve
-public record HostLookups(List<PathAccess> paths, Optional<Boolean> hasUser, List<String> unresolved) {
+/// - `settingLines`: where its files set something, in the order in which a later line overrides an earlier one
+/// - `workingDirectory`: the unit's `WorkingDirectory=`
+public record HostLookups(
+        List<PathAccess> paths,
+        Optional<Boolean> hasUser,
+        List<String> unresolved,
+        List<SettingLine> settingLines,
+        Optional<String> workingDirectory) {
     public static final HostLookups NONE = new HostLookups(List.of(), Optional.empty(), List.of());
 
     public HostLookups {
         paths = List.copyOf(paths);
         unresolved = List.copyOf(unresolved);
+        settingLines = List.copyOf(settingLines);
     }
+
+    public HostLookups(List<PathAccess> paths, Optional<Boolean> hasUser, List<String> unresolved) {
+        this(paths, hasUser, unresolved, List.of(), Optional.empty());
+    }
+
+    /// `name` is a variable, a flag with two dashes, a key as `block.key`, or a unit's directive with its `=`.
+    public record SettingLine(String name, String file, int line) {}
 
     /// What the path's own owner, mode and ACL allow etcd's user. `changed` is its ctime.
     public record PathAccess(String path, Use use, Access access, Instant changed) {}

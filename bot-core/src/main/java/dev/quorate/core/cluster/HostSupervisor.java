@@ -30,6 +30,9 @@ public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, S
     }
 
     /// The sentence that asks for [#reloadCommands()], with a space before it. Empty if there are none.
+    ///
+    /// @deprecated Whether a reload is needed depends on the file that was edited.
+    @Deprecated
     default String describeReload() {
         return restartsOnEdit() ? "" : " Then run `" + String.join("; ", reloadCommands()) + "`.";
     }

@@ -93,8 +93,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private static final String SEARCH_OR_RESTORE =
             "First check whether the data is only in another directory, for example because data-dir was changed."
                     + " Search each host with `find / -path '*/member/snap/db' -not -path '/proc/*'`.\n"
-                    + "If the data is in another directory, do not restore. Keep etcd stopped on that host, correct its"
-                    + " data-dir, and ask `diagnose` again.\n"
+                    + "If the data is in another directory, do not restore. Keep etcd stopped on that host, and correct"
+                    + " its data-dir.\n"
                     + "Otherwise, restore";
 
     private static final String NO_VOLUME_LEFT =

@@ -93,7 +93,7 @@ final class SimulatedHost {
     /// The readers of the unit's journal.
     final List<Consumer<String>> journalReaders = new CopyOnWriteArrayList<>();
     /// The drop-ins as systemd last read them.
-    private final LinkedHashMap<String, String> loadedDropIns = new LinkedHashMap<>();
+    final LinkedHashMap<String, String> loadedDropIns = new LinkedHashMap<>();
 
     SimulatedHost(int number, Kind kind, SimulatedInstallation installation) {
         this.installation = installation;

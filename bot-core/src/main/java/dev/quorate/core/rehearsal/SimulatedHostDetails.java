@@ -1,18 +1,21 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.LogLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// What a detailed observation finds on a simulated host. Its log has the lines that a real host in that state would
 /// end with.
 final class SimulatedHostDetails {
     private static final long DISK_BYTES = 1L << 30;
     private static final long MEMORY_BYTES = 4L << 30;
+    private static final Pattern VARIABLE_LINE = Pattern.compile("Environment=\"(\\w+)=");
 
     private SimulatedHostDetails() {}
 
@@ -21,12 +24,27 @@ final class SimulatedHostDetails {
                 "/", "/dev/vda1", Math.max(DISK_BYTES, host.freeBytes), host.freeBytes, 0, 0, false, List.of());
         var exam = new HostExam(journalLines(host, now))
                 .with(disk)
+                .with(new HostLookups(List.of(), Optional.empty(), List.of(), findSettingLines(host), Optional.empty()))
                 .with(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>()));
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
         return host.running
                 ? exam.with(new HostExam.EtcdProcess(
                         1000L + host.bootCount, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
                 : exam;
+    }
+
+    private static List<HostLookups.SettingLine> findSettingLines(SimulatedHost host) {
+        var found = new ArrayList<HostLookups.SettingLine>();
+        host.loadedDropIns.forEach((path, text) -> {
+            var lines = text.lines().toList();
+            for (var at = 0; at < lines.size(); at++) {
+                var variable = VARIABLE_LINE.matcher(lines.get(at));
+                if (variable.lookingAt()) {
+                    found.add(new HostLookups.SettingLine(variable.group(1), path, at + 1));
+                }
+            }
+        });
+        return found;
     }
 
     private static List<LogLine> journalLines(SimulatedHost host, Instant now) {

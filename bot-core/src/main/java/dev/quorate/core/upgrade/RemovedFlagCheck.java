@@ -7,6 +7,9 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.facts.HostSettings;
+import dev.quorate.core.detect.facts.SettingEdit;
+import dev.quorate.core.detect.facts.SettingPlace;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
@@ -24,22 +27,25 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
         var steps = new ArrayList<String>();
         for (var member : membersToUpgrade()) {
             findUnit(member).ifPresent(unit -> {
+                var settings = HostSettings.of(member.address(), seen);
                 var renamed = RenamedFlag.ALL.stream()
                         .filter(flag -> isDropped(flag.name())
                                 && !findSettings(unit, flag.name()::equals).isEmpty())
-                        .map(flag -> flag.adviseReplacement(unit))
-                        .toList();
-                if (!renamed.isEmpty()) {
-                    steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)
-                            + ". Then restart it: " + to.minorVersion()
+                        .map(flag -> settings.locate(flag.name()).edit(flag.adviseReplacement(unit)))
+                        .reduce(SettingEdit::and);
+                if (renamed.isPresent()) {
+                    steps.add(renamed.get().toSentence(member.address()) + " Then restart etcd: " + to.minorVersion()
                             + " does not start with the old flag, and ignores the old environment variable.");
                 }
-                var written = findSettings(
-                        unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
-                if (!written.isEmpty()) {
+                var removal = findSettings(
+                                unit,
+                                name -> isDropped(name) && RenamedFlag.of(name).isEmpty())
+                        .stream()
+                        .map(name -> locateAsWritten(name, settings).remove())
+                        .reduce(SettingEdit::and);
+                if (removal.isPresent()) {
                     var v2 = VersionEffect.V2_WRITES_STOP_START;
-                    steps.add("Remove " + String.join(", ", written) + " from the settings of etcd on " + member.where()
-                            + " and restart it: " + to.minorVersion()
+                    steps.add(removal.get().toSentence(member.address()) + " Then restart etcd: " + to.minorVersion()
                             + " does not start with an unknown flag, and ignores an unknown environment variable."
                             + (writesV2(unit) ? " etcd " + v2.effect() + ": " + v2.remedy() + "." : ""));
                 }
@@ -86,11 +92,17 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
         var flags = EtcdCommand.flags(unit).stream().filter(isMeant).map("--"::concat);
         var variables = unit.startEnvironment().keySet().stream()
                 .filter(name -> SettingNames.isVariable(name) && isMeant.test(SettingNames.toFlag(name)));
-        var lines = unit.configFile().stream()
-                .flatMap(file -> file.settings().keySet().stream()
-                        .filter(isMeant)
-                        .map(name -> name + " (in " + file.path() + ")"));
-        return Stream.of(flags, variables, lines).flatMap(all -> all).toList();
+        var keys = unit.configFile().stream()
+                .flatMap(file -> file.settings().keySet().stream().filter(isMeant));
+        return Stream.of(flags, variables, keys).flatMap(all -> all).toList();
+    }
+
+    /// A flag that is unknown stops etcd even beside a configuration file.
+    private static SettingPlace locateAsWritten(String name, HostSettings settings) {
+        if (name.startsWith("--")) {
+            return settings.locateFlag(name.substring(2));
+        }
+        return SettingNames.isVariable(name) ? settings.locateVariable(name) : settings.locate(name);
     }
 
     private boolean isDropped(String name) {

@@ -62,6 +62,23 @@ class AdvisorTest {
     }
 
     @Test
+    void work_by_hand_ends_with_what_to_type_next_in_each_answer_to_a_question() {
+        var work = new Cure.ByHand("Mend it.");
+        var advice = on(Remedy.of(List.of(work)));
+        var choice = new Cure.Choice(
+                "Is it there?", List.of(work), Remedy.ofCommand(REMOVE).cures());
+
+        assertThat(advice.rows().getLast().text()).isEqualTo("diagnose");
+        assertThat(advice.commands()).isEmpty();
+        assertThat(Remedy.of(on(Remedy.of(List.of(choice))).nextStep()).commands())
+                .containsExactly(BotCommand.DIAGNOSE, REMOVE);
+        assertThat(Remedy.of(on(Remedy.byHand("Mend it.").thenCommand("Start it.", START))
+                                .nextStep())
+                        .commands())
+                .containsExactly(START);
+    }
+
+    @Test
     void a_caution_stays_when_its_command_goes() {
         refused.put(RECOVER, Remedy.diagnose());
         var remedy =

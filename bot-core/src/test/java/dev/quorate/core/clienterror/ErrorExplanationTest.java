@@ -63,9 +63,9 @@ final class ErrorExplanationTest {
                     host.arguments = List.of("/usr/bin/etcd", "--max-request-bytes", "9000000");
                 });
         assertThat(explain(ward, TOO_LARGE))
-                .contains("On 10.0.1.1, --max-request-bytes (ETCD_MAX_REQUEST_BYTES in /etc/default/etcd) is 500000.")
-                .contains("On 10.0.1.2, --max-request-bytes in etcd2.service is 9000000.")
-                .contains("On 10.0.1.3, --max-request-bytes in etcd2.service is not set, so it has the default");
+                .contains("On 10.0.1.1, ETCD_MAX_REQUEST_BYTES in the settings of etcd2.service is 500000.")
+                .contains("On 10.0.1.2, --max-request-bytes in the settings of etcd2.service is 9000000.")
+                .contains("On 10.0.1.3, ETCD_MAX_REQUEST_BYTES in etcd2.service is not set");
     }
 
     @Test
@@ -106,7 +106,7 @@ final class ErrorExplanationTest {
                 .host(2, host -> host.environment.put("ETCD_AUTH_TOKEN", "hunter2"))
                 .host(3, host -> host.environment.put("ETCD_LISTEN_CLIENT_URLS", "http://me:hunter2@10.0.1.3:2379"));
         assertThat(explain(ward, "invalid auth token hunter2, dial tcp hunter2:2379: connection refused"))
-                .contains("is jwt, with a ttl of 10m.", "On 10.0.1.2 and 10.0.1.3, --auth-token-ttl")
+                .contains("is jwt, with a ttl of 10m.", "On 10.0.1.2 and 10.0.1.3, ETCD_AUTH_TOKEN_TTL")
                 .doesNotContain("hunter2");
     }
 

@@ -123,6 +123,7 @@ final class LogCorpusTest {
         systemd MissingFileCause.CHDIR_ERROR_LINE
         systemd MissingFileCause.EXEC_FORMAT_LINE
         systemd MissingFileCause.NAMESPACE_ERROR_LINE
+        systemd MissingFileCause.NAMESPACE_PATH_LINE /absent
         systemd MissingFileCause.NO_ENV_FILE_LINE
         systemd MissingFileCause.NO_USER_LINE
         systemd MissingFileCause.SPAWN_ERROR_LINE EXEC

@@ -153,10 +153,9 @@ final class UpgradeCheckTest {
                 .host(2, host -> host.environment.put("ETCD_PROXY", "off"))
                 .host(3, host -> host.isUnreached(HostView.Obstacle.LOGIN, "no login", "make one"));
         assertThat(answer(scene, "3.6"))
-                .contains(" 1 Remove --enable-v2, --proxy from the settings of etcd on 10.0.1.1 and restart it: 3.6"
-                        + " does not start")
+                .contains(" 1 On 10.0.1.1, remove --enable-v2 from", ", and remove --proxy from", "3.6 does not start")
                 .contains("`--snapshot-count=1`", "`etcdutl check v2store` of 3.5.32 or a later 3.5 finds nothing")
-                .contains(" 2 Remove ETCD_PROXY from the settings of etcd on 10.0.1.2")
+                .contains(" 2 On 10.0.1.2, remove ETCD_PROXY from")
                 .contains("! I did not see the settings of etcd on 10.0.1.3. Check them for --enable-v2, ");
     }
 
@@ -189,7 +188,7 @@ final class UpgradeCheckTest {
         databases(3);
         var scene = running("3.5.36", "3.5.36", "3.5.36")
                 .host(1, host -> host.arguments = List.of("/usr/bin/etcd", "--proxy=off"));
-        assertThat(answer(scene, "3.6")).containsOnlyOnce("--proxy");
+        assertThat(answer(scene, "3.6")).containsOnlyOnce("remove --proxy");
 
         scene.host(1, host -> host.installed = Optional.of(new Version(3, 6, 17)));
         assertThat(Findings.detect(scene.state()))
@@ -219,7 +218,7 @@ final class UpgradeCheckTest {
                         scene.state(), TargetRelease.parse("3.7").orElseThrow()))
                 .isEmpty();
         assertThat(answer(scene, "3.7"))
-                .contains("Remove ETCD_DISCOVERY from the settings of etcd on 10.0.1.1")
+                .contains("On 10.0.1.1, remove ETCD_DISCOVERY from")
                 .contains("Install the newest 3.6, 3.6.11 or later, on 10.0.1.1 (now 3.6.4), one after the other");
     }
 

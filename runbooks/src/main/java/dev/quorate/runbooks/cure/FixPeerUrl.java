@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -75,11 +76,18 @@ public final class FixPeerUrl extends BuiltInRunbook {
                     found.unit().name() + " on " + found.host()
                             + " has no usable peer URL. It must advertise a URL that it listens on and"
                             + " that other hosts can reach.",
-                    Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
-                            + " and run `systemctl daemon-reload`."));
+                    Remedy.beforeAskingAgain(advisePeerUrls(now, found, "set")));
         }
         var refusal = findRefusal(now, refusals, found, url.get());
         return refusal.isPresent() ? refusal.get() : plan(now, found, url.get());
+    }
+
+    private static String advisePeerUrls(PlanContext now, Whereabouts found, String verb) {
+        var settings = HostSettings.of(found.host(), now.seen());
+        return settings.locate("initial-advertise-peer-urls")
+                .change(verb)
+                .and(settings.locate("listen-peer-urls").change(verb))
+                .toSentence(found.host());
     }
 
     private static Optional<Refusal> findRefusal(PlanContext now, RefusalFactory refusals, Whereabouts found, Url url) {
@@ -88,8 +96,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                     RefusalCode.NOTHING_TO_DO,
                     "The member list and the settings on " + found.host() + " both say " + url + ".",
                     Remedy.beforeAskingAgain(
-                            "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls"
-                                    + " there first.")));
+                            "If that URL is wrong, change it first. " + advisePeerUrls(now, found, "correct"))));
         }
         if (found.unit().needsReload()) {
             return Optional.of(refusals.refuse(
@@ -103,7 +110,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
             return Optional.of(refusals.refuse(
                     RefusalCode.HOST_NOT_READY,
                     "The settings on " + found.host() + " advertise " + url + ", which is another host.",
-                    Remedy.beforeAskingAgain("Correct initial-advertise-peer-urls on " + found.host() + ".")));
+                    Remedy.beforeAskingAgain(advisePeerUrls(now, found, "correct"))));
         }
         if (now.health().healthy(found.member())
                 && found.member().voter()

@@ -76,6 +76,7 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                 (place.unit().supervisor() instanceof StaticPod
                                 ? Container.MANIFEST
                                 : place.unit().name()) + " on " + place.address() + " " + what + ".",
-                Remedy.beforeAskingAgain("Change it to use " + line + ", and run `systemctl daemon-reload`."));
+                Remedy.beforeAskingAgain("Change it to use " + line
+                        + (place.unit().supervisor().restartsOnEdit() ? "." : ", and run `systemctl daemon-reload`.")));
     }
 }

@@ -18,6 +18,8 @@ import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.facts.HostSettings;
+import dev.quorate.core.detect.facts.SettingPlace;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Planned;
@@ -136,9 +138,10 @@ public final class HostGuards {
                         RefusalCode.HOST_NOT_READY,
                         "force-new-cluster is still set on " + one.address()
                                 + ". At its next restart, it would remove all other members from the cluster.",
-                        Remedy.beforeAskingAgain(
-                                "On that host, take the setting out (look for 98-force-new-cluster.conf), and run"
-                                        + " `systemctl daemon-reload`.")));
+                        Remedy.beforeAskingAgain(HostSettings.of(one.address(), seen)
+                                .locate("force-new-cluster")
+                                .remove()
+                                .toSentence(one.address()))));
     }
 
     /// Checks every host and directory: a drop-in of ours in /etc would hide the one that we write to /run.
@@ -171,7 +174,8 @@ public final class HostGuards {
                             + " for etcd 3.",
                     Remedy.beforeAskingAgain("On " + host.address()
                             + ", stop etcd and move the WAL into such a subfolder, for example"
-                            + " /wal/etcd. Set `ETCD_WAL_DIR=/wal/etcd`.")));
+                            + " /wal/etcd. After that, "
+                            + locate("wal-dir").set("/wal/etcd").toClause() + ".")));
         }
         var data = host.data();
         return refusals.refuseIf(
@@ -179,13 +183,15 @@ public final class HostGuards {
                 RefusalCode.HOST_NOT_READY,
                 "The settings of " + unit.name() + " on " + host.address()
                         + " do not give an absolute path for the data directory.",
-                Remedy.beforeAskingAgain(
-                        host.facts().symptoms().scriptFlags().isEmpty()
-                                ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now,"
-                                        + " if there is any."
-                                : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a"
-                                        + " drop-in, and take any --data-dir out of "
-                                        + unit.script() + "."));
+                Remedy.beforeAskingAgain(HostSettings.of(host.address(), seen)
+                        .setOutsideScript("data-dir", "PATH")
+                        .withSuffix(". PATH must be absolute, and name the directory where the data is now, if there is"
+                                + " any")
+                        .toSentence(host.address())));
+    }
+
+    private SettingPlace locate(String flag) {
+        return HostSettings.of(host.address(), seen).locate(flag);
     }
 
     private boolean canMoveSeparateWal() {
@@ -213,7 +219,10 @@ public final class HostGuards {
                                 + ". The unit may belong to another cluster.",
                         Remedy.beforeAskingAgain(
                                 "If it does, repair this member by hand: I support one etcd per host. If not,"
-                                        + " make the endpoint and the unit's advertise-client-urls agree.")));
+                                        + " correct the endpoint, or "
+                                        + locate("advertise-client-urls")
+                                                .change("correct")
+                                                .toClause() + ".")));
     }
 
     /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
@@ -254,8 +263,8 @@ public final class HostGuards {
                         RefusalCode.HOST_NOT_READY,
                         unit.name() + " on " + host.address() + " may not be this member's unit. Its data directory"
                                 + " has no write-ahead log, and the unit " + problem + ".",
-                        Remedy.beforeAskingAgain("If another unit ran this member, repair it by hand. If not, correct"
-                                + " the settings of " + unit.name() + ", and run `systemctl daemon-reload`.")));
+                        Remedy.beforeAskingAgain("If another unit ran this member, repair it by hand. If not, "
+                                + locate("listen-peer-urls").change("correct").toClause() + ".")));
     }
 
     /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log

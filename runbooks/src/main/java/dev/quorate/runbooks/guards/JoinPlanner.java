@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -124,11 +125,14 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .map(problem -> refusals.refuse(
                         RefusalCode.HOST_NOT_READY,
                         place.unit().name() + " on " + address + " " + problem + ".",
-                        Remedy.beforeAskingAgain("Correct its settings; `quorate render "
-                                + now.ask().cluster() + " NAME " + address
-                                + "` on my host prints the correct settings. Run `systemctl daemon-reload` on "
-                                + address
-                                + ".")));
+                        Remedy.beforeAskingAgain(ListenUrlValidator.adviseCorrection(
+                                                place.unit(),
+                                                HostSettings.of(address, now.seen()),
+                                                now.peerUrlAt(address),
+                                                clientUrl())
+                                        .toSentence(address)
+                                + " `quorate render " + now.ask().cluster() + " NAME " + address
+                                + "` on my host prints all settings of a member.")));
     }
 
     /// A permanent proxy setting would apply at every start. A proxy by discovery stops being one without discovery.
@@ -140,7 +144,10 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                         RefusalCode.HOST_NOT_READY,
                         "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
                                 + mode + ".",
-                        Remedy.beforeAskingAgain("Take that setting out, and run `systemctl daemon-reload`.")));
+                        Remedy.beforeAskingAgain(HostSettings.of(address, now.seen())
+                                .locate("proxy")
+                                .remove()
+                                .toSentence(address))));
     }
 
     private Url clientUrl() {

@@ -4,7 +4,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.HostSettings;
+import dev.quorate.core.detect.facts.SettingEdit;
+import dev.quorate.core.settings.SettingNames;
 import dev.quorate.runbooks.steps.BootstrapSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +28,24 @@ final class ListenUrlValidator {
                 .or(() -> checkListens(unit, "ETCD_LISTEN_CLIENT_URLS", address, client))
                 .or(() -> checkAdvertises(unit, "ETCD_ADVERTISE_CLIENT_URLS", client))
                 .or(() -> checkAdvertises(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS", peer));
+    }
+
+    /// Returns the edits for all settings of which [#findProblem] has found one.
+    static SettingEdit adviseCorrection(HostView.UnitFacts unit, HostSettings settings, Url peer, Url client) {
+        var address = settings.host();
+        var edits = new ArrayList<SettingEdit>();
+        for (var entry : List.of(Map.entry("peer", peer), Map.entry("client", client))) {
+            var url = entry.getValue();
+            var listen = "listen-" + entry.getKey() + "-urls";
+            var advertise = url.equals(peer) ? "initial-advertise-peer-urls" : "advertise-client-urls";
+            var bindable = address.isIpAddress() ? address.value() : "0.0.0.0";
+            checkListens(unit, SettingNames.toVariable(listen), address, url)
+                    .ifPresent(
+                            _ -> edits.add(settings.locate(listen).set(new Url(url.scheme(), bindable, url.port()))));
+            checkAdvertises(unit, SettingNames.toVariable(advertise), url)
+                    .ifPresent(_ -> edits.add(settings.locate(advertise).set(url)));
+        }
+        return edits.stream().reduce(SettingEdit::and).orElseThrow();
     }
 
     /// Returns why the others would not reach their member through this unit. They may know it by a name or by an

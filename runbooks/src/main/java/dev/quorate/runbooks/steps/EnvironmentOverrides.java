@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
@@ -17,15 +18,15 @@ import java.util.stream.Collectors;
 /// variables, and puts the new values into the environment: since 3.4 a flag together with its variable is fatal. If
 /// the unit reads an EnvironmentFile, the values go into another one after it, because a file overrides a variable.
 record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFacts unit, String stamp) {
-    UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
+    UnitOverrides.Result forJoining(BootstrapSettings bootstrap, HostSettings files) {
         if (!Address.isValid(bootstrap.name())) {
             return new UnitOverrides.Refused(refusals.refuse(
                     RefusalCode.HOST_NOT_READY,
                     unit.name() + " on " + at + " gives the member a name with special characters."
                             + " I cannot write such a name into its settings safely.",
-                    Remedy.beforeAskingAgain(
-                            "Set ETCD_NAME or --name there to a name of letters, digits, dots and dashes. Run"
-                                    + " `systemctl daemon-reload`.")));
+                    Remedy.beforeAskingAgain(files.locate("name")
+                            .change("use only letters, digits, dots and dashes for")
+                            .toSentence(at))));
         }
         var settings = bootstrap.settings();
         var named = unit.memberName().equals(bootstrap.name());

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -63,8 +64,12 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
         var at = place.address();
         var why = "The new member on " + at + " may replay the whole Raft log, outgrow its quota of "
                 + Amounts.bytes(quota) + " and raise NOSPACE. ";
-        var raise =
-                "On " + at + ", raise quota-backend-bytes to at least " + 2 * replay.peakBytes() + ". Then ask again.";
+        var raise = HostSettings.of(place.host())
+                        .locate("quota-backend-bytes")
+                        .set(2 * replay.peakBytes())
+                        .withPrefix("raise quota-backend-bytes: ")
+                        .toSentence(at)
+                + " Then ask again.";
         var needed = DiskSpace.forMember(replay.databaseBytes() + Math.max(0, replay.logBytes() - DiskSpace.LOG_BYTES));
         var free = place.facts().freeBytes();
         return refusals.refuseIf(

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -97,7 +98,8 @@ public record UnitOverrides(
                 place,
                 unit.configFile().isPresent()
                         ? new ConfigFileOverrides(refusals, at, unit, place.dataOwner(), stamp).forJoining(bootstrap)
-                        : new EnvironmentOverrides(refusals, at, unit, stamp).forJoining(bootstrap));
+                        : new EnvironmentOverrides(refusals, at, unit, stamp)
+                                .forJoining(bootstrap, HostSettings.of(place.host())));
     }
 
     /// Disables the start timeout. With it, the transfer of a large database would be restarted again and again.

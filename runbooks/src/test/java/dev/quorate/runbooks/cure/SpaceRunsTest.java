@@ -282,7 +282,7 @@ class SpaceRunsTest {
         assertThat(bot.refusal("alice", "defragment cluster")).endsWith("`free space`");
         bot.runs("free space");
 
-        assertThat(done()).contains("10.0.1.1 went from 2.1 GiB to 300 MiB", "auto-compaction-retention");
+        assertThat(done()).contains("10.0.1.1 went from 2.1 GiB to 300 MiB", "AUTO_COMPACTION_RETENTION=1h");
         assertThat(bot.kinds()).endsWith("Compact Compact Compact Defragment Defragment MoveLeader Defragment Disarm");
         assertThat(bot.answer("alice", "health")).startsWith("prod-eu is healthy");
     }
@@ -371,7 +371,7 @@ class SpaceRunsTest {
     void no_history_is_given_up_if_live_keys_fill_the_quota() throws InterruptedException {
         bot.cluster.databases().fill(QUOTA, 10 * MIB, 0, QUOTA);
 
-        assertThat(bot.refusal("alice", "free space")).contains("Live keys take 2.0 GiB", "quota-backend-bytes");
+        assertThat(bot.refusal("alice", "free space")).contains("Live keys take 2.0 GiB", "ETCD_QUOTA_BACKEND_BYTES");
         assertThat(bot.answer("alice", "space")).contains("/service/", "Live keys take most of the quota");
     }
 

@@ -32,7 +32,7 @@ sealed interface Instruction {
     Pattern CHOICE = Pattern.compile("(?s)Can [^?]*? be brought back online\\?.*?If so: (.*)If not: (.*)");
 
     Pattern QUOTA_ON_SEVERAL =
-            Pattern.compile("On ((?:10\\.0\\.1\\.\\d+(?:,| and) )+10\\.0\\.1\\.\\d+)(, raise quota-backend-bytes"
+            Pattern.compile("On ((?:10\\.0\\.1\\.\\d+(?:,| and) )+10\\.0\\.1\\.\\d+)(, raise quota-backend-bytes:"
                     + " .*?daemon-reload`\\.)");
 
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
@@ -44,8 +44,9 @@ sealed interface Instruction {
                     + " /|systemctl daemon-reload|mv -nT|rm -f /run|mkdir -p /etc/systemd/system.c|printf .%s.n."
                     + " ..Unit)[^`\\n"
                     + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?:(?:,| and)"
-                    + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes to at least (?<quota>\\d+)|(?<!first )[Ii]nstall"
-                    + " (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
+                    + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes:"
+                    + " .*?ETCD_QUOTA_BACKEND_BYTES=(?<quota>\\d+)|(?<!first )[Ii]nstall (?:etcd"
+                    + " )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 
     /// Returns the work by hand up to the first command, and that command. It ends earlier where the answer says to
     /// ask again.

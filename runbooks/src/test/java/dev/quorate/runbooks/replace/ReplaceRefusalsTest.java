@@ -199,7 +199,7 @@ class ReplaceRefusalsTest {
                 onHost(
                         "a separate WAL directory by a flag in a variable",
                         host -> inVariable(host, "--wal-dir=/wal"),
-                        "ETCD_WAL_DIR"),
+                        "`--wal-dir=/wal/etcd`"),
                 onHost(
                         "bootstrap flags in a variable",
                         host -> inVariable(host, "--initial-cluster=a=http://10.0.1.1:2380"),

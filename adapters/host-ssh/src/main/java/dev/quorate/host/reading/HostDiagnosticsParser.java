@@ -38,6 +38,9 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     private static final Pattern DATED_FILE_LINE = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
     private static final Pattern ACCESS_LINE =
             Pattern.compile("(?m)^(READ|ENTER|RUN|WRITE) (ALLOWED|DENIED|MISSING) (\\d{1,11}) (/[\\w./@:+-]{1,300})$");
+    private static final String PATH = "/[\\w./@:+-]{1,300}";
+    private static final Pattern SETTING_LINE = Pattern.compile("(?m)^(\\d{1,6}) ([\\w.=-]{1,100})$");
+    private static final Pattern WORKING_DIRECTORY_LINE = Pattern.compile("(?m)^WorkingDirectory=(" + PATH + ")$");
     private static final Pattern LIMIT_LINE = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
     private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
     private static final Pattern LISTENER =
@@ -100,7 +103,22 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
                                 Instant.ofEpochSecond(parseGroup(found, 3))))
                         .toList(),
                 report.values("user").stream().findFirst().map("yes"::equals),
-                report.values("unresolved"));
+                report.values("unresolved"),
+                report.values("setting-names").stream()
+                        .flatMap(HostDiagnosticsParser::parseSettingLines)
+                        .toList(),
+                findMatches(WORKING_DIRECTORY_LINE, "unit-paths")
+                        .map(found -> found.group(1))
+                        .findFirst());
+    }
+
+    /// The first line is the file's path.
+    private static Stream<HostLookups.SettingLine> parseSettingLines(String text) {
+        var file = text.lines().findFirst().orElse("");
+        return SETTING_LINE
+                .matcher(file.matches(PATH) ? text : "")
+                .results()
+                .map(found -> new HostLookups.SettingLine(found.group(2), file, Integer.parseInt(found.group(1))));
     }
 
     private HostTimes parseTimes() {

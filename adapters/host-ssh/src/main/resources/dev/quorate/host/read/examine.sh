@@ -1,11 +1,11 @@
-# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES USER NEEDS NAMES [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
+# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES USER NEEDS NAMES SETTINGS [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
 # An empty argument is "not known". CONTAINER is an engine, perhaps with a name, whose log is not in the journal.
 # Prints pairs of NUL-ended texts, as look.sh does. Whatever may hang has a time limit, and the data's disk comes last.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10}
-shift 10
+unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10} settings_files=${11}
+shift 11
 
 say() { printf '%s\0' "$@"; }
 
@@ -321,6 +321,36 @@ rights() {
   found=$(with_directories $needs | access "$user" "${groups%% *}" "$(echo "$groups" | tr ' ' ,)") && say access "$found"
 }
 
+# Prints the number of the line and the name of each variable, flag, YAML key and directive that sets up etcd, and no value.
+setting_names() {
+  awk '
+    /^[ \t]*[#;]/ { next }
+    match($0, /^[ \t]*"?[a-z][a-z0-9-]*"?[ \t]*:/) {
+      key = substr($0, 1, RLENGTH); gsub(/[ \t":]/, "", key)
+      if (/^[^ \t]/) block = key; else if (block != "") key = block "." key
+      print NR, key
+    }
+    match($0, /^(ExecStart|Image|User|WorkingDirectory|ReadWritePaths|Protect(System|Home))=/) { print NR, substr($0, 1, RLENGTH) }
+    {
+      text = " " $0
+      while (match(text, /[ \t"\047=,[](--?[a-z][a-z0-9-]+|(ETCD_[A-Z0-9_]+|NO_PROXY|no_proxy)=)|name: *"?(ETCD_[A-Z0-9_]+|NO_PROXY|no_proxy)/)) {
+        name = substr(text, RSTART + 1, RLENGTH - 1); text = substr(text, RSTART + RLENGTH - 1)
+        sub(/^ame: *"?/, "", name); sub(/=$/, "", name); sub(/^--?/, "--", name)
+        print NR, name
+      }
+    }'
+}
+
+# A unit that Quadlet has generated is edited in its source.
+settings() { # FILE...
+  paths=$(briefly 1 systemctl show --property=SourcePath,WorkingDirectory -- "$unit")
+  say unit-paths "$paths"
+  for file; do
+    case $file in /run/systemd/generator*) file=$(printf '%s\n' "$paths" | sed -n 's/^SourcePath=//p') ;; esac
+    [ ! -f "$file" ] || say setting-names "$(echo "$file"; briefly 0.5 head -c 65536 -- "$file" | setting_names | head -n 500)"
+  done
+}
+
 unresolved() { # NAME...
   for name; do
     briefly 0.5 getent hosts -- "$name" >/dev/null
@@ -352,6 +382,8 @@ say age "$host_age" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setu
 # shellcheck disable=SC2086  # names without blanks
 unresolved $names
 [ -z "$needs" ] || rights
+# shellcheck disable=SC2086  # names without blanks
+[ -z "$settings_files" ] || settings $settings_files
 [ -n "$directory" ] || { reading NOTHING; exit 0; }
 reading DISK
 known=none mount_points='' wal=${QUORATE_WAL:-$directory/member/wal}

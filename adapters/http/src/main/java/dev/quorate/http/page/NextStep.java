@@ -37,7 +37,7 @@ record NextStep(RichText words, String command, String link, String href) {
     /// - `open`: the cluster's open runs, with the one that is under way first
     static List<NextStep> forCluster(ClusterStatus view, List<RunProgress> open, People people) {
         var name = view.inventory().name();
-        var advised = view.advice().first();
+        var advised = view.advice().firstWithNextStep();
         if (open.isEmpty()) {
             return advised.map(finding -> forFinding(finding, name)).orElse(List.of());
         }

@@ -198,7 +198,8 @@ public final class BotNetworkDetector implements Detector {
                 .curedBy(new Cure.ByHand(
                         "On " + first.host()
                                 + ", check the addresses that etcd listens on, and the firewall rules. Then open the"
-                                + " port to my machine, or correct " + first.locateSetting("listen-client-urls") + ".",
+                                + " port to my machine, or correct "
+                                + first.settings().locate("listen-client-urls").describe() + ".",
                         "ss -ltnp | grep etcd",
                         "{ nft list ruleset; iptables-save; } 2>/dev/null | grep -w " + port)));
     }

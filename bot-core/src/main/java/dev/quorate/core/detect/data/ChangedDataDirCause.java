@@ -56,7 +56,7 @@ public final class ChangedDataDirCause implements HostCause {
 
     private static Finding toFinding(ObservedHost host, String present, String former) {
         var cures = new HostCures(host);
-        var byHand = cures.editSettings("set data-dir back to " + former).stream()
+        var byHand = cures.editSettings(settings -> settings.locate("data-dir").set(former)).stream()
                 .filter(cure -> cure instanceof Cure.ByHand || cure.isStop());
         var start = cures.startMember("Then let me check the data and start etcd.");
         var summary = "etcd is down on " + host.address() + " because its data-dir was changed to " + present

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.Comparator;
 import java.util.Optional;
@@ -11,25 +12,28 @@ import java.util.Optional;
 public final class CompactionAdvice {
     private static final String RETENTION = "ETCD_AUTO_COMPACTION_RETENTION";
 
+    private static final String QUOTA = "quota-backend-bytes";
+
     private CompactionAdvice() {}
 
-    /// Returns whole sentences. The observation must have an endpoint.
+    /// Returns whole sentences, which may stand in a plan. The observation must have an endpoint.
     public static String describe(ClusterState seen) {
         var member = pickMemberWithUnit(seen);
+        var settings = member.settings().withoutLines();
         if (MemberDatabase.servesKubernetes(seen).orElse(false)) {
             return "kube-apiserver compacts every 5 minutes, unless its --etcd-compaction-interval is 0. If the"
-                    + " database fills again, raise " + locateQuotaSetting(seen) + " on every member.";
+                    + " database fills again, raise " + settings.locate(QUOTA).describe() + " on every member.";
         }
         return findRetention(seen)
                 .map(kept -> "etcd compacts by itself, with a retention of " + Formats.sanitizeName(kept)
-                        + ". If the database fills again, lower " + member.locateSetting("auto-compaction-retention")
-                        + ", or raise --quota-backend-bytes.")
+                        + ". If the database fills again, lower "
+                        + settings.locate("auto-compaction-retention").describe() + ", or raise the quota.")
                 .orElseGet(() -> (member.unit().isPresent() ? "" : "I cannot see whether auto-compaction is on. ")
-                        + adviseAutoCompaction(member));
+                        + adviseAutoCompaction(settings));
     }
 
     public static String locateQuotaSetting(ClusterState seen) {
-        return pickMemberWithUnit(seen).locateSetting("quota-backend-bytes");
+        return pickMemberWithUnit(seen).settings().locate(QUOTA).withoutLines().describe();
     }
 
     private static ObservedMember pickMemberWithUnit(ClusterState seen) {
@@ -38,9 +42,13 @@ public final class CompactionAdvice {
                 .orElseThrow();
     }
 
-    static String adviseAutoCompaction(ObservedMember member) {
-        return "To keep the database small, set " + member.locateSetting("auto-compaction-retention")
-                + " to 1h on every member, and restart the members one at a time. etcd then keeps one hour"
+    static String adviseAutoCompaction(HostSettings settings) {
+        return "To keep the database small, on every member "
+                + settings.locate("auto-compaction-retention")
+                        .withoutLines()
+                        .set("1h")
+                        .toClause()
+                + ". Restart the members one at a time. etcd then keeps one hour"
                 + " of key history.";
     }
 

@@ -175,9 +175,10 @@ public final class QuotaDetector implements Detector {
         var at = member.host();
         var cures = new ArrayList<Cure>();
         if (member.unit().filter(unit -> unit.quota() > fullest.bytes()).isEmpty()) {
-            cures.add(new Cure.ByHand("The quota of " + at + " was lowered below the size of its database. On " + at
-                    + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": "
-                    + member.locateSetting("quota-backend-bytes") + "."));
+            var edit = member.settings().locate("quota-backend-bytes").set(2 * fullest.bytes());
+            cures.add(edit.withPrefix("raise quota-backend-bytes: ")
+                    .toCure(at)
+                    .withPrefix("The quota of " + at + " was lowered below the size of its database. "));
         }
         cures.add(new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at)));
         return cures;
@@ -230,7 +231,7 @@ public final class QuotaDetector implements Detector {
         var advice = kubernetes
                 ? "kube-apiserver should compact every 5 minutes. Check that its"
                         + " --etcd-compaction-interval is not 0."
-                : CompactionAdvice.adviseAutoCompaction(member);
+                : CompactionAdvice.adviseAutoCompaction(member.settings());
         return Optional.of(UNCOMPACTED
                 .inCluster(summary)
                 .as(isUrgent ? Severity.WARNING : Severity.NOTE)
@@ -243,7 +244,11 @@ public final class QuotaDetector implements Detector {
     private static Cure adviseLargerQuota(Database fullest) {
         return new Cure.ByHand("If that frees too little, ask `space` to see what fills the database. Then delete keys"
                 + " that you do not need, or raise "
-                + fullest.member().locateSetting("quota-backend-bytes")
+                + fullest.member()
+                        .settings()
+                        .locate("quota-backend-bytes")
+                        .withoutLines()
+                        .describe()
                 + " on every member, and restart the members one at a time.");
     }
 }

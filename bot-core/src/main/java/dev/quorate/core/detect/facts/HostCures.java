@@ -1,9 +1,7 @@
 package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
@@ -12,6 +10,7 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Words the cures that several causes on a host share, for the way that etcd is installed there.
@@ -23,7 +22,7 @@ public record HostCures(ObservedHost host) {
     /// Returns a repair by hand, and the start that follows it. A unit that restarts by itself would start as soon as
     /// the repair is made, so it is stopped first unless that start is known to be harmless.
     public List<Cure> repairByHand(String what, String... lines) {
-        var needsStop = host.hasUnit(unit -> !unit.stopped()) && !mayStartByItself();
+        var needsStop = needsStop();
         var repair = needsStop
                 ? new StopAdvice(host.address(), host.seen())
                         .before("etcd must not start before I have checked its data.", what + ".", List.of(lines))
@@ -32,12 +31,15 @@ public record HostCures(ObservedHost host) {
                 .toList();
     }
 
-    /// Returns a repair of etcd's settings.
-    public List<Cure> editSettings(String what) {
-        return repairByHand(
-                what + " in " + settingsFiles()
-                        + (reloadCommands().length == 0 ? "" : ", and only then reload systemd"),
-                reloadCommands());
+    /// Returns a repair of etcd's settings. `edit` gets them as they are when the repair is made.
+    public List<Cure> editSettings(Function<HostSettings, SettingEdit> edit) {
+        var found = edit.apply(settings());
+        return repairByHand(found.introduceCommands(), found.commands().toArray(String[]::new));
+    }
+
+    /// Returns the settings as they are during [#repairByHand].
+    public HostSettings settings() {
+        return needsStop() ? host.settings().afterStop() : host.settings();
     }
 
     /// Returns a repair that overrides one setting of the unit with a drop-in.
@@ -65,36 +67,21 @@ public record HostCures(ObservedHost host) {
         return new Cure.Command(words, BotCommand.start(host.address()));
     }
 
-    /// Names the files that hold etcd's settings.
-    public String settingsFiles() {
-        return host.unit()
-                .map(unit -> unit.supervisor().settingsFile().orElseGet(() -> String.join(" or ", listUnitFiles(unit))))
-                .orElse("etcd's settings");
-    }
-
-    public String[] reloadCommands() {
-        return host.unit().stream()
-                .flatMap(unit -> unit.supervisor().reloadCommands().stream())
-                .toArray(String[]::new);
-    }
-
-    /// Lists the environment files, the drop-ins and the unit file.
-    public static List<String> listUnitFiles(UnitFacts unit) {
-        return Stream.of(
-                        unit.environmentFiles().stream(),
-                        unit.dropIns().stream().map(HostView.DropIn::path).filter(path -> !StartLock.isLockFile(path)),
-                        Stream.of(unit.fragmentPath()))
-                .flatMap(files -> files)
-                .toList();
-    }
-
     private Optional<Cure> adviseStartAfterRepair(boolean stoppedByHand) {
-        return host.unit()
-                .filter(_ -> host.isMember() && host.hasWal())
-                .map(_ -> startMember(
-                        stoppedByHand
-                                ? "When that is done, let me check the data and start etcd."
-                                : "Then start etcd, if it does not come back by itself."));
+        if (host.unit().isEmpty() || !host.isMember()) {
+            return Optional.empty();
+        }
+        if (host.findUnstartedMember().isPresent()) {
+            return Optional.of(startMember("When that is done, let me join it to the cluster."));
+        }
+        var words = stoppedByHand
+                ? "When that is done, let me check the data and start etcd."
+                : "Then start etcd, if it does not come back by itself.";
+        return host.hasWal() ? Optional.of(startMember(words)) : Optional.empty();
+    }
+
+    private boolean needsStop() {
+        return host.hasUnit(unit -> !unit.stopped()) && !mayStartByItself();
     }
 
     /// No gate stands before a start by systemd.

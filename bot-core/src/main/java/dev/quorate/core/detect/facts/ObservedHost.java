@@ -91,8 +91,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
     public boolean hasNewSettingsSince(Instant time) {
         var files = inspection().map(exam -> exam.timeline().files()).orElse(Map.of());
         return unit().stream()
-                .flatMap(unit -> Stream.concat(
-                        HostCures.listUnitFiles(unit).stream(), unit.supervisor().settingsFile().stream()))
+                .flatMap(unit -> HostSettings.listFiles(unit).stream())
                 .flatMap(path -> Stream.ofNullable(files.get(path)))
                 .anyMatch(file -> file.changed().isAfter(time));
     }
@@ -134,6 +133,10 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return seen.exam().underWay().isEmpty()
                 && seen.lineage().continuity().openBreak().isEmpty()
                 && quorum().filter(clear -> clear.downVoters().isEmpty()).isPresent();
+    }
+
+    public HostSettings settings() {
+        return HostSettings.of(address(), seen);
     }
 
     public HostLookups lookups() {

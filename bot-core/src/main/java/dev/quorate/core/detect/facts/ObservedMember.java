@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
@@ -20,7 +19,6 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -219,31 +217,8 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
         return seen.at().plus(seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO));
     }
 
-    /// Names a setting, and where this member has its settings: `--quota-backend-bytes in /etc/...`.
-    public String locateSetting(String flag) {
-        var variable = SettingNames.toVariable(flag);
-        var unit = unit().orElse(null);
-        if (unit == null) {
-            return "--" + flag
-                    + seen.pod(host())
-                            .map(pod -> " in the StatefulSet " + pod.set().name())
-                            .orElse("");
-        }
-        if (unit.configFile().isPresent()) {
-            return SettingNames.toConfigKey(flag) + " in "
-                    + unit.configFile().get().path();
-        }
-        var file = unit.supervisor().settingsFile();
-        if (file.isPresent()) {
-            return "--" + flag + " in " + file.get();
-        }
-        // etcd does not start with both the flag and its variable.
-        return unit.environmentFiles().isEmpty()
-                        || unit.container().isPresent()
-                        || EtcdCommand.flags(unit).contains(flag)
-                ? "--" + flag + " in " + unit.name()
-                : "--" + flag + " (" + variable + " in "
-                        + unit.environmentFiles().getLast() + ")";
+    public HostSettings settings() {
+        return HostSettings.of(host(), seen);
     }
 
     public Optional<Instant> startedAt() {

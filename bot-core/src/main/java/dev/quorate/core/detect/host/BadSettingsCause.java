@@ -4,7 +4,9 @@ import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.finding.Code;
@@ -71,41 +73,46 @@ public final class BadSettingsCause implements HostCause {
                         StartFailures.CONFLICT_LINE,
                         GIVEN_TWICE,
                         line -> line.group(1) + " is set both as a variable and as a flag",
-                        line -> cures.editSettings(adviseOnDuplicate(host, line.group(1))))
+                        line -> cures.editSettings(settings -> adviseOnDuplicate(host, settings, line.group(1))))
                 .or(() -> errors.find(
                         StartFailures.UNKNOWN_FLAG_LINE,
                         UNKNOWN_FLAG,
                         line -> describeUnknownFlag(host, line.group(1)),
-                        line -> cures.editSettings(adviseOnUnknownFlag(host, line.group(1)))))
+                        line -> cures.editSettings(settings -> adviseOnUnknownFlag(host, settings, line.group(1)))))
                 .or(() -> detectBadMemberList(host))
                 .or(() -> errors.findBadSetting(
                                 BAD_CIPHERS_LINE,
                                 BAD_VALUE,
                                 "its cipher-suites lack the one that HTTP/2 requires",
-                                "add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites")
+                                settings -> settings.locate("cipher-suites")
+                                        .change("add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to"))
                         .filter(_ -> lacksCipher(host)))
                 .or(() -> errors.findBadSetting(
                         IP_EXPECTED_LINE,
                         BAD_VALUE,
                         "a listen URL has a host name, and etcd needs an IP address there",
-                        "write the host's IP address into that listen URL"))
-                .or(() -> errors.findBadSetting(
+                        settings -> settings.locateListenUrls(
+                                        url -> !url.address().isIpAddress()
+                                                && !url.address().isLocal())
+                                .change("write the host's IP address into")))
+                .or(() -> errors.find(
                         StartFailures.BAD_VALUE_LINE,
                         BAD_VALUE,
-                        "it refuses one of its settings",
-                        "correct that setting"));
+                        _ -> "it refuses one of its settings",
+                        line -> cures.editSettings(
+                                settings -> settings.correctNamedIn(line.line().text()))));
     }
 
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
     /// empty member. A flag that is filled from the variable would be empty without it.
-    private static String adviseOnDuplicate(ObservedHost host, String variable) {
-        var flag = "--" + SettingNames.toFlag(variable);
-        var given = Pattern.compile("-" + flag.substring(2) + "[= ]\"?\\$\\{?" + variable + "\\b\\}?\"?( |$)");
+    private static SettingEdit adviseOnDuplicate(ObservedHost host, HostSettings settings, String variable) {
+        var flag = SettingNames.toFlag(variable);
+        var given = Pattern.compile("-" + flag + "[= ]\"?\\$\\{?" + variable + "\\b\\}?\"?( |$)");
         var isCopy = host.hasUnit(
                 unit -> given.matcher(String.join(" ", unit.arguments())).find());
         return isCopy
-                ? "remove the flag " + flag + ", which only repeats the variable,"
-                : "keep the value of " + flag + ", and remove the variable " + variable;
+                ? settings.locateFlag(flag).remove().withSuffix(". That flag only repeats the variable")
+                : settings.locateVariable(variable).remove().withPrefix("keep the value of --" + flag + ", and ");
     }
 
     private static boolean lacksCipher(ObservedHost host) {
@@ -115,13 +122,15 @@ public final class BadSettingsCause implements HostCause {
                 .isPresent();
     }
 
-    private static String adviseOnUnknownFlag(ObservedHost host, String flag) {
+    private static SettingEdit adviseOnUnknownFlag(ObservedHost host, HostSettings settings, String flag) {
+        var place = settings.locateFlag(flag);
         return RenamedFlag.of(flag)
                 .filter(_ -> host.etcdVersion()
                         .flatMap(version -> DroppedFlags.of(flag, version))
                         .isPresent())
                 .flatMap(renamed -> host.unit().map(renamed::adviseReplacement))
-                .orElse("correct or remove --" + flag);
+                .map(place::edit)
+                .orElseGet(() -> place.change("correct or remove"));
     }
 
     private static String describeUnknownFlag(ObservedHost host, String flag) {

@@ -102,10 +102,10 @@ public final class LostAddressCause implements HostCause {
         var isTls = host.inspection()
                 .filter(found -> !found.certificates().isEmpty())
                 .isPresent();
-        var all = new ArrayList<>(cures.repairByHand(
-                back + ". Or keep " + now + ": " + (isTls ? "have its certificates signed for that address, and " : "")
-                        + "write it into the listen and advertise URLs in " + cures.settingsFiles(),
-                cures.reloadCommands()));
+        var keep =
+                back + ". Or keep " + now + ": " + (isTls ? "have its certificates signed for that address, and " : "");
+        var all = new ArrayList<>(cures.editSettings(settings ->
+                settings.locate("listen-peer-urls").edit(keep + "write it into the listen and advertise URLs")));
         // The member list knows it by the old address until this is done.
         all.add(
                 host.quorum().isPresent() ? 1 : all.size(),
@@ -117,13 +117,18 @@ public final class LostAddressCause implements HostCause {
     private static Optional<Finding> detectWrongListenUrl(ObservedHost host) {
         var cures = new HostCures(host);
         var errors = new StartErrorMatcher(host);
-        var repair = "correct the listen URLs in " + cures.settingsFiles()
-                + ". Or, if the host has lost that address and no other host has it, give it back";
+        var orGiveBack = ". Or, if the host has lost that address and no other host has it, give it back";
         return errors.find(
                 PortOrLockCause.BAD_ADDRESS_LINE,
                 ADDRESS_MISSING,
                 line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
-                _ -> cures.repairByHand(repair, "ip address"));
+                line -> cures.repairByHand(
+                        cures.settings()
+                                        .locateListenUrls(url -> url.host().equals(line.group(1)))
+                                        .change("correct")
+                                        .toClause()
+                                + orGiveBack,
+                        "ip address"));
     }
 
     private static List<String> routableAddresses(ObservedHost host) {

@@ -4,17 +4,23 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,6 +42,8 @@ public final class MissingFileCause implements HostCause {
     static final LogPattern CHDIR_ERROR_LINE = LogPattern.of("status=200/CHDIR", "Failed at step CHDIR");
     private static final LogPattern NAMESPACE_ERROR_LINE =
             LogPattern.of("status=226/NAMESPACE", "Failed at step NAMESPACE");
+    private static final LogPattern NAMESPACE_PATH_LINE = LogPattern.of(
+            "Failed to set up mount namespacing: (?:/run/systemd/unit-root)?" + StartLog.PATH_REGEX + ": No such file");
     private static final LogPattern EXEC_FORMAT_LINE = LogPattern.of("[Ee]xec format error");
     private static final LogPattern BAD_ARCH_LINE = LogPattern.from(
                     "etcd v3.4.23 etcdmain/etcd.go", "without ETCD_UNSUPPORTED_ARCH=\\w+ set")
@@ -126,12 +134,29 @@ public final class MissingFileCause implements HostCause {
                         KEY_MISMATCH,
                         line -> pairs.explainError(line.group(0)),
                         line -> cures.repairByHand(
-                                pairs.adviseOnError(line.group(0), cures.settingsFiles()), pairs.compareCommands())))
+                                pairs.adviseOnError(line.group(0), cures.settings()), pairs.compareCommands())))
                 .or(() -> errors.findBadSetting(
                         HALF_PAIR_LINE,
                         KEY_MISMATCH,
                         "a port with TLS lacks the setting for its certificate or for its key",
-                        "set both cert-file and key-file, and both peer-cert-file and peer-key-file,"));
+                        settings -> adviseOnHalfPair(host, settings)));
+    }
+
+    private static SettingEdit adviseOnHalfPair(ObservedHost host, HostSettings settings) {
+        var halves = Map.of("cert-file", "key-file", "key-file", "cert-file");
+        return Stream.of("", "peer-")
+                .flatMap(prefix -> halves.entrySet().stream()
+                        .filter(half ->
+                                hasFile(host, prefix + half.getKey()) && !hasFile(host, prefix + half.getValue()))
+                        .map(half -> settings.locate(prefix + half.getValue()).set("PATH")))
+                .reduce(SettingEdit::and)
+                .map(edit -> edit.withSuffix(", with the file's path for PATH"))
+                .orElseGet(() ->
+                        settings.edit("set both cert-file and key-file, and both peer-cert-file and peer-key-file,"));
+    }
+
+    private static boolean hasFile(ObservedHost host, String flag) {
+        return host.hasUnit(unit -> new TlsFiles(unit).findPath(flag).isPresent());
     }
 
     /// etcd logs only the first file that it cannot open. Where the host shows them, all are named.
@@ -158,10 +183,22 @@ public final class MissingFileCause implements HostCause {
                         line -> now.allowsPath(line.group(1))
                                 ? "it did not find " + line.group(1) + ", which is there now"
                                 : "there is no " + line.group(1),
-                        line -> cures.editSettings(
-                                now.allowsPath(line.group(1))
-                                        ? "check whether a setting such as ProtectHome= or PrivateTmp= hides that file"
-                                        : "put that file back, or correct the setting that names it")));
+                        line -> cures.editSettings(settings -> now.allowsPath(line.group(1))
+                                ? settings.locateDirective("ProtectHome=")
+                                        .edit("check whether a setting such as ProtectHome= or PrivateTmp= hides"
+                                                + " that file,")
+                                : adviseOnMissingFile(host, settings, line.group(1), "put that file back"))));
+    }
+
+    private static SettingEdit adviseOnMissingFile(
+            ObservedHost host, HostSettings settings, String path, String putBack) {
+        return FlagKind.listAllFlags().stream()
+                .filter(flag ->
+                        host.hasUnit(unit -> new TlsFiles(unit).findPath(flag).equals(Optional.of(path))))
+                .map(flag -> settings.locate(flag).change("correct"))
+                .reduce(SettingEdit::and)
+                .orElseGet(() -> settings.edit("correct the setting that names it"))
+                .withPrefix(putBack + ", or ");
     }
 
     private static List<Cure> adviseOnDenial(ObservedHost host, String path) {
@@ -189,7 +226,8 @@ public final class MissingFileCause implements HostCause {
         var now = host.lookups();
         var cures = new HostCures(host);
         if (now.deniedPaths().isEmpty()) {
-            return cures.editSettings("put back what is missing, or correct the setting that names it");
+            return cures.editSettings(settings ->
+                    adviseOnMissingFile(host, settings, now.missingPaths().getFirst(), "put back what is missing"));
         }
         var repair = (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user "
                 + host.etcdUser() + " access, with chown or with setfacl from the package acl";
@@ -226,21 +264,7 @@ public final class MissingFileCause implements HostCause {
     private static Optional<Finding> detectBadProgram(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
-        return errors.findBadSetting(
-                        NO_USER_LINE,
-                        CANNOT_RUN_PROGRAM,
-                        "its unit runs it as the user " + host.etcdUser() + ", and the host has no such user",
-                        "create that user, or correct User=")
-                .or(() -> errors.findBadSetting(
-                        CHDIR_ERROR_LINE,
-                        CANNOT_RUN_PROGRAM,
-                        "systemd cannot enter the unit's working directory",
-                        "create that directory for the user " + host.etcdUser() + ", or correct WorkingDirectory="))
-                .or(() -> errors.findBadSetting(
-                        NAMESPACE_ERROR_LINE,
-                        CANNOT_RUN_PROGRAM,
-                        "systemd cannot set up the unit's mounts",
-                        "create the path that the log names, or correct ReadWritePaths= and similar settings"))
+        return detectMissingForUnit(host)
                 .or(() -> errors.findHostFault(
                         EXEC_FORMAT_LINE,
                         CANNOT_RUN_PROGRAM,
@@ -251,7 +275,9 @@ public final class MissingFileCause implements HostCause {
                         BAD_ARCH_LINE,
                         CANNOT_RUN_PROGRAM,
                         "this version does not officially support the host's CPU architecture",
-                        "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names"))
+                        settings -> settings.locateVariable("ETCD_UNSUPPORTED_ARCH")
+                                .set("ARCH")
+                                .withSuffix(", with the architecture that the log names for ARCH")))
                 .or(() -> errors.find(
                         SPAWN_ERROR_LINE,
                         CANNOT_RUN_PROGRAM,
@@ -262,6 +288,76 @@ public final class MissingFileCause implements HostCause {
                         NO_IMAGE_LINE,
                         CANNOT_RUN_PROGRAM,
                         "its image cannot be pulled",
-                        "pull or load the image, or correct its name"));
+                        settings -> settings.locateDirective("ExecStart=")
+                                .edit("pull or load the image, or correct its name")));
+    }
+
+    /// systemd gives up before it runs etcd. Whatever removed a user or a directory may have removed the data too.
+    private static Optional<Finding> detectMissingForUnit(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var user = ShellWords.quote(host.etcdUser());
+        var directory = host.lookups().workingDirectory();
+        var meaning = host.data()
+                .filter(_ -> !host.hasWal()
+                        && host.isMember()
+                        && host.findUnstartedMember().isEmpty())
+                .map(data -> "The member's data is gone too: " + data.path() + " has no write-ahead log. Repair the"
+                        + " host first, because a new member would fail in the same way.")
+                .orElse(HostCures.DATA_IS_FINE);
+        return errors.find(
+                        NO_USER_LINE,
+                        CANNOT_RUN_PROGRAM,
+                        _ -> "its unit runs it as the user " + host.etcdUser() + ", and the host has no such user",
+                        meaning,
+                        _ -> adviseCreating(
+                                host,
+                                "the user " + host.etcdUser(),
+                                "User=",
+                                List.of(
+                                        "groupadd --system --force " + user,
+                                        "useradd --system --shell /bin/false --gid " + user + " " + user)))
+                .or(() -> errors.find(
+                        CHDIR_ERROR_LINE,
+                        CANNOT_RUN_PROGRAM,
+                        _ -> "systemd cannot enter the unit's working directory"
+                                + directory.map(" "::concat).orElse(""),
+                        meaning,
+                        _ -> host.lookups()
+                                        .findPaths(HostLookups.Use.ENTER, HostLookups.Access.DENIED)
+                                        .isEmpty()
+                                ? adviseDirectory(host, directory, "WorkingDirectory=")
+                                : adviseFileAccess(host)))
+                .or(() -> errors.find(
+                        NAMESPACE_ERROR_LINE,
+                        CANNOT_RUN_PROGRAM,
+                        _ -> "systemd cannot set up the unit's mounts",
+                        meaning,
+                        _ -> adviseDirectory(
+                                host,
+                                host.lastStart().find(NAMESPACE_PATH_LINE).map(line -> line.group(1)),
+                                "ReadWritePaths=")));
+    }
+
+    /// `install` would change the owner of a directory that exists.
+    private static List<Cure> adviseDirectory(ObservedHost host, Optional<String> path, String directive) {
+        var command = path.map(ShellWords::quote)
+                .map(word -> "test -e " + word + " || install -d -m 700 -o " + ShellWords.quote(host.etcdUser()) + " "
+                        + word);
+        var directory = "the directory " + path.orElse("that " + directive + " names");
+        return adviseCreating(
+                host,
+                directory + " for the user " + host.etcdUser(),
+                directive,
+                command.stream().toList());
+    }
+
+    private static List<Cure> adviseCreating(ObservedHost host, String what, String directive, List<String> commands) {
+        var cures = new HostCures(host);
+        var correction =
+                cures.settings().locateDirective(directive).change("correct").toClause();
+        return cures.repairByHand(
+                "create " + what + (commands.isEmpty() ? "" : " with the commands below")
+                        + ". Or, if that name is wrong, " + correction,
+                commands.toArray(String[]::new));
     }
 }

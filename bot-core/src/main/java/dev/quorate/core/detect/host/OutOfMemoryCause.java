@@ -92,8 +92,11 @@ public final class OutOfMemoryCause implements HostCause {
             return cures.overrideUnit(unit.get(), what + " the unit's memory limit", higher.get());
         }
         var ofContainer = unit.flatMap(UnitFacts::container)
-                .map(_ ->
-                        "raise the container's memory limit in " + cures.settingsFiles() + " if it has one. Otherwise ")
+                .map(_ -> cures.settings()
+                                .locateDirective("ExecStart=")
+                                .edit("if the container has a memory limit, raise it")
+                                .toClause()
+                        + ". Otherwise ")
                 .orElse("");
         return cures.repairByHand(
                 ofContainer + "check what else uses the memory, or add memory to the host",

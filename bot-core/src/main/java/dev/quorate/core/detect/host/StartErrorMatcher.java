@@ -2,7 +2,9 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -14,8 +16,9 @@ import java.util.function.Function;
 /// Makes findings of the lines with which a start failed.
 record StartErrorMatcher(ObservedHost host) {
 
-    /// For a cause that an edit of the settings cures. Both texts are clauses.
-    Optional<Finding> findBadSetting(LogPattern pattern, Code code, String why, String edit) {
+    /// For a cause that an edit of the settings cures. `why` is a clause.
+    Optional<Finding> findBadSetting(
+            LogPattern pattern, Code code, String why, Function<HostSettings, SettingEdit> edit) {
         return find(pattern, code, _ -> why, _ -> new HostCures(host).editSettings(edit));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.settings.SettingNames;
@@ -61,15 +62,17 @@ record TlsKeyPairs(List<Pair> all) {
                 + " is empty or not valid";
     }
 
-    /// Returns a clause that says what to do about that error. `settings` names the files that hold them.
-    String adviseOnError(String error, String settings) {
+    /// Returns a clause that says what to do about that error.
+    String adviseOnError(String error, HostSettings settings) {
         if (areKeyAndCertSwapped(error)) {
-            return "let key-file and peer-key-file name the private keys, and cert-file and peer-cert-file the"
-                    + " certificates, in " + settings + ". If you change a unit's file, reload systemd"
+            return settings.edit("let key-file and peer-key-file name the private keys, and cert-file and"
+                                    + " peer-cert-file the certificates,")
+                            .toClause()
                     + (all.isEmpty() ? "" : ". These commands fail on a file of the wrong kind");
         }
         return all.isEmpty()
-                ? "put a matching certificate and key at the paths that are set in " + settings
+                ? settings.edit("put a matching certificate and key at the paths that are set")
+                        .describe()
                 : "put a matching certificate and key in place. A certificate and its key must print the same public"
                         + " key";
     }

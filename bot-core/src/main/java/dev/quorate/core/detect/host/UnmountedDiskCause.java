@@ -50,7 +50,7 @@ public final class UnmountedDiskCause implements HostCause {
         if (!mount.present()) {
             return List.of(new Cure.ByHand(
                     "The device " + mount.device() + " is missing. Attach it to " + host.address()
-                            + " and ask again. If it is permanently lost, enter a new disk in " + mount.source()
+                            + ". If it is permanently lost, enter a new disk in " + mount.source()
                             + ", or remove " + mount.directory() + " from " + mount.source()
                             + ". To list the disks, in a shell on " + host.address() + ":",
                     "lsblk --fs"));

@@ -101,7 +101,11 @@ public final class UnwritableDiskCause implements HostCause {
                 .shownBy(line.toEvidence())
                 .meaning(HostCures.DATA_IS_FINE)
                 .curedBy(new HostCures(host)
-                        .editSettings("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
+                        .editSettings(settings -> host.hasUnit(
+                                        unit -> unit.container().isPresent())
+                                ? settings.locateDirective("ExecStart=").edit("make the container's mount writable")
+                                : settings.locateDirective("ProtectSystem=")
+                                        .edit("correct ProtectSystem= or ReadWritePaths=")));
         return new LoggedFaultCheck(host)
                 .confirmFinding(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
     }

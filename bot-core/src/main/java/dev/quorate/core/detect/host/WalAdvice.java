@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam.DataPart;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
-import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +54,7 @@ record WalAdvice(ObservedHost host) {
 
     List<Cure> cures() {
         var flag = limitingFlag();
-        var setting = ObservedMember.at(host.address(), host.seen())
-                .map(member -> member.locateSetting(flag))
-                .orElse("--" + flag);
+        var setting = host.settings().locate(flag).withoutLines();
         var value = flag.equals("max-wals") ? DEFAULT_MAX_WALS : suggestSnapshotCount();
         var warning = "Never delete files of the write-ahead log: etcd would not start again.";
         if (!host.isClusterSettled()) {
@@ -67,17 +64,18 @@ record WalAdvice(ObservedHost host) {
         }
         if (flag.equals("snapshot-count")
                 && readNumber("ETCD_SNAPSHOT_COUNT").filter(set -> set <= value).isPresent()) {
-            return List.of(new Cure.ByHand(setting + " is low already. If etcd on " + host.address()
+            return List.of(new Cure.ByHand(setting.describe() + " is low already. If etcd on " + host.address()
                     + " has not been restarted since it was set, restart it. " + warning));
         }
         if (host.hasUnit(unit -> unit.supervisor().restartsOnEdit())) {
-            return List.of(new Cure.ByHand("Set " + setting + " to " + value
-                    + ". kubelet restarts etcd as soon as the manifest changes, so edit one host at a time, and ask"
-                    + " `health` in between. "
-                    + warning));
+            return List.of(
+                    new Cure.ByHand("On every member, " + setting.set(value).toClause()
+                            + ". kubelet restarts etcd as soon as the manifest changes, so edit one host at a time,"
+                            + " and ask `health` in between. "
+                            + warning));
         }
         return List.of(
-                new Cure.ByHand("Set " + setting + " to " + value + " on every member. " + warning),
+                new Cure.ByHand("On every member, " + setting.set(value).toClause() + ". " + warning),
                 new Cure.Command(
                         "Then restart the members. etcd deletes the old files within a minute of its next write.",
                         BotCommand.RESTART_MEMBERS));

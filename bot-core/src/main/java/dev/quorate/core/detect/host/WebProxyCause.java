@@ -10,7 +10,9 @@ import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,21 +73,23 @@ public final class WebProxyCause implements HostCause {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(","));
-        var edit = "add " + hosts + " to the variable "
-                + findVariable(unit, "NO_PROXY").orElse("NO_PROXY");
+        var name = findVariable(unit, "NO_PROXY");
+        Function<HostSettings, SettingEdit> edit = settings -> name.isPresent()
+                ? settings.locateVariable(name.get()).change("add " + hosts + " to the variable")
+                : settings.locateVariable("NO_PROXY").set(hosts);
         var refusal = mayBeTakenForRemoved(host, unit, proxied)
                 ? PROXY_ERROR_LINE.or(REFUSED_AS_REMOVED_LINE)
                 : PROXY_ERROR_LINE;
-        return detectWhileRunning(host, unit, why, edit)
+        return detectWhileRunning(host, unit, why, edit.apply(host.settings()))
                 .or(() -> new StartErrorMatcher(host).findBadSetting(refusal, PEERS_BEHIND_PROXY, why, edit));
     }
 
     /// Such an etcd never ends by itself, so it needs a restart and not a start.
-    private static Optional<Finding> detectWhileRunning(ObservedHost host, UnitFacts unit, String why, String edit) {
+    private static Optional<Finding> detectWhileRunning(
+            ObservedHost host, UnitFacts unit, String why, SettingEdit edit) {
         var at = host.address();
         var since = host.hostTime().minus(LOG_WINDOW);
-        var words = "On " + at + ", " + edit + " in " + new HostCures(host).settingsFiles() + ".";
-        var cure = unit.supervisor().adviseApplying(words, new StopAdvice(at, host.seen()));
+        var cure = edit.toCureWithRestart(unit.supervisor(), new StopAdvice(at, host.seen()));
         return new StartLog(host.logLines())
                 .filter(line -> unit.running()
                         && line.source() == LogLine.Source.ETCD

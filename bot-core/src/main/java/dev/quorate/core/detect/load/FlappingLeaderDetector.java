@@ -64,7 +64,11 @@ public final class FlappingLeaderDetector implements Detector {
                                 + " heartbeat without that means the CPU. \"lost TCP streaming connection\" means the"
                                 + " network or a restart."))
                 .curedBy(new Cure.ByHand("To make elections rarer, raise "
-                        + members.getFirst().locateSetting("election-timeout") + " on every member."
+                        + members.getFirst()
+                                .settings()
+                                .locate("election-timeout")
+                                .withoutLines()
+                                .describe() + " on every member."
                         + preVote)));
     }
 }

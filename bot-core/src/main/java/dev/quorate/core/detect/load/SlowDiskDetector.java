@@ -64,8 +64,12 @@ public final class SlowDiskDetector implements Detector {
                 .filter(SlowDiskDetector::hasSlowDisk)
                 .count();
         var most = 2 * slow >= seen.endpoints().size();
-        var ease = new Cure.ByHand("Until then, elections get rarer if you raise "
-                + member.locateSetting("election-timeout") + " to 5000 on every member.");
+        var ease = new Cure.ByHand("Until then, a longer election timeout makes elections rarer. On every member, "
+                + member.settings()
+                        .locate("election-timeout")
+                        .withoutLines()
+                        .set(5000)
+                        .toClause() + ".");
         return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
                 .as(rateSeverity(member))
                 .shownBy(findEvidence(member))

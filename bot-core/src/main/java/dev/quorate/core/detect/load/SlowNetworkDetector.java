@@ -110,7 +110,11 @@ public final class SlowNetworkDetector implements Detector {
                         "Measure it from " + first.one().host()
                                 + ". If ping is quick and loses nothing, suspect a firewall that cuts connections, or a"
                                 + " lack of CPU. If this latency is expected, raise "
-                                + first.one().locateSetting("election-timeout")
+                                + first.one()
+                                        .settings()
+                                        .locate("election-timeout")
+                                        .withoutLines()
+                                        .describe()
                                 + " on every member to ten round trips or more.",
                         "ping -c 20 " + first.other().host()));
     }

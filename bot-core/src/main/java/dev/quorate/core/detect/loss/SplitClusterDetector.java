@@ -206,7 +206,7 @@ public final class SplitClusterDetector implements Detector {
                 .map(view -> view.endpoint().address())
                 .distinct()
                 .map(host -> new StopAdvice(host, seen).cure("Stop etcd on " + host + ", and do not delete anything."));
-        var compare = new Cure.ByHand("Then ask " + BotCommand.DIAGNOSE + ", so that I compare the data.");
+        var compare = new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS);
         return Stream.concat(stops, Stream.of(compare)).toList();
     }
 

@@ -245,14 +245,11 @@ public final class ClientUrlDetector implements Detector {
 
         Cure adviseEdit() {
             var example = listenUrls().stream().findFirst().orElse(dialedUrl());
-            var reload = observed.unit()
-                    .map(unit -> unit.supervisor().reloadCommands())
-                    .orElse(List.of());
-            var words = "On " + member.where() + ", set " + observed.locateSetting("advertise-client-urls")
-                    + " to a URL that clients can reach, such as "
-                    + new Url(example.scheme(), member.where(), example.port())
-                    + (reload.isEmpty() ? "." : ". Then reload systemd.");
-            return new Cure.ByHand(words, reload);
+            return observed.settings()
+                    .locate("advertise-client-urls")
+                    .set(new Url(example.scheme(), member.where(), example.port()))
+                    .withSuffix(", or use another URL that clients can reach")
+                    .toCure(member.address());
         }
 
         /// The configured endpoint. An observation knows it by the host of the member's peer URL.

@@ -52,9 +52,13 @@ public final class JsonGatewayDetector implements Detector {
                         + " and Kubernetes do not need it.");
         if (!unset.isEmpty()) {
             var first = unset.getFirst();
-            var ending = first.restartsOnEdit() ? ", on one host at a time: kubelet restarts etcd at once." : ".";
-            finding = finding.curedBy(new Cure.ByHand("If a client needs it, set "
-                    + first.locateSetting("enable-grpc-gateway") + " to true on " + listHosts(unset) + ending));
+            var ending = first.restartsOnEdit() ? ". Edit one host at a time: kubelet restarts etcd at once." : ".";
+            var edit = first.settings()
+                    .locate("enable-grpc-gateway")
+                    .withoutLines()
+                    .set(true);
+            finding = finding.curedBy(
+                    new Cure.ByHand("If a client needs it, on " + listHosts(unset) + " " + edit.toClause() + ending));
         }
         var restart = new Cure.Command(
                 "The setting takes effect with a restart, one member at a time:", BotCommand.RESTART_MEMBERS);

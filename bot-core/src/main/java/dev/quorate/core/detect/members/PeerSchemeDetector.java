@@ -143,13 +143,15 @@ public final class PeerSchemeDetector implements Detector {
         var supervisor = member.unit().orElseThrow().supervisor();
         var summary = host + " listens for its peers with "
                 + one.own().getFirst().scheme() + ", but they connect to it with " + one.calledScheme() + ".";
-        var listen = supervisor.adviseApplying(
-                "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
-                        + (one.calledScheme().equals("http")
-                                ? " That traffic is not encrypted."
-                                : " That needs its peer certificate and key in the settings.")
-                        + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too."),
-                new StopAdvice(host, member.seen()));
+        var listen = member.settings()
+                .locate("listen-peer-urls")
+                .set(urls)
+                .withSuffix(
+                        one.calledScheme().equals("http")
+                                ? ". That traffic is not encrypted"
+                                : ". That needs its peer certificate and key in the settings")
+                .withSuffix(alike.isEmpty() ? "" : ". Change the scheme on " + Amounts.list(alike) + " too")
+                .toCureWithRestart(supervisor, new StopAdvice(host, member.seen()));
         return SCHEME_DIFFERS
                 .on(host, summary)
                 .shownBy(one.evidence())

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -112,11 +113,13 @@ public final class PeerUrlDetector implements Detector {
         return Optional.of(describeMove(subject, found)
                 .shownBy(Clue.read(seen.at(), holds))
                 .meaning("Its settings still name the old address. The member does not need to be replaced.")
-                .curedBy(new Cure.ByHand(
-                        "Give the host its old address back. Or, on " + at + ", replace " + listed.host()
-                                + " by " + at
-                                + " in etcd's listen and advertise URLs and in its certificates, and run"
-                                + " `systemctl daemon-reload`."))
+                .curedBy(new Cure.ByHand("Give the host its old address back. Or, on " + at
+                        + ", have any certificates signed for " + at + ", and "
+                        + HostSettings.of(at, seen)
+                                .locate("listen-peer-urls")
+                                .edit("replace " + listed.host() + " by " + at + " in etcd's listen and advertise URLs")
+                                .toClause()
+                        + "."))
                 .curedBy(new Cure.Command("If you keep the new address, correct the member list:", fix))
                 .curedBy(start));
     }

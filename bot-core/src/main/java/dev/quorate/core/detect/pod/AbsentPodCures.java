@@ -33,8 +33,8 @@ public record AbsentPodCures(ClusterState seen) {
                                 .isPresent())
                 .toList();
         if (!starting.isEmpty()) {
-            return afterHolds(List.of(new Cure.ByHand(
-                    "Kubernetes is replacing " + listNames(starting) + ". Wait a minute, and ask `diagnose` again.")));
+            return afterHolds(
+                    List.of(new Cure.ByHand("Kubernetes is replacing " + listNames(starting) + ". Wait a minute.")));
         }
         var question = absent.stream().anyMatch(ObservedPod::isStranded)
                 ? "Can " + Amounts.plural(absent.size(), "", "at least one of ") + listNames(absent)

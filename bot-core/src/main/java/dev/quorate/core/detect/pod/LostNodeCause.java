@@ -55,7 +55,7 @@ final class LostNodeCause implements PodCause {
                         "q_kubectl delete pod " + pod.name() + " --force --grace-period=0 --ignore-not-found")
                 .toCure("Make sure that " + node + " is off and stays off. The commands then mark it as out of"
                         + " service, which frees the volumes of all its pods, and delete " + pod.name()
-                        + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"
+                        + ". They delete no data. A local volume cannot follow"
                         + " the pod. If the node ever returns, remove that taint.");
     }
 }

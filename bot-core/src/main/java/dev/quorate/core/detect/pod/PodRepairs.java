@@ -164,8 +164,8 @@ public record PodRepairs(ObservedPod pod) {
                         "q_kubectl " + PodFacts.retainCommand(claim.volume().get()),
                         "q_kubectl delete pvc " + claim.name() + " --wait=false",
                         "q_kubectl delete pod " + pod.name())
-                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
-                        + " `diagnose` for the commands that make it a member again."));
+                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Making"
+                        + " it a member again is the step after that."));
     }
 
     /// The cures for a pod that is down assume that its volume outlives it, which a deleted claim does not.

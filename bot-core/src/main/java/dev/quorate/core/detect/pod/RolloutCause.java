@@ -55,7 +55,7 @@ final class RolloutCause implements PodCause {
                             STARTING,
                             "Kubernetes is replacing the pod " + pod.name()
                                     + (pod.isRolloutPending() ? ", in a rolling update." : "."))
-                    .curedBy(new Cure.ByHand("Wait a minute, and ask again. Restart no other pod meanwhile.")));
+                    .curedBy(new Cure.ByHand("Wait a minute. Restart no other pod meanwhile.")));
         }
         return adviseUndo(pod)
                 .map(undo -> stuckFinding(pod)

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -71,14 +70,16 @@ public final class RepairLeftoverDetector implements Detector {
     }
 
     private static Cure adviseUnset(ObservedHost host, UnitFacts unit) {
-        var cures = new HostCures(host);
+
         var next = switch (unit.supervisor()) {
-            case StaticPod _ -> "kubelet then restarts the pod without it.";
-            case SystemdUnit _ -> "Do not restart etcd before that.";
+            case StaticPod _ -> ". kubelet then restarts the pod without it";
+            case SystemdUnit _ -> ". Do not restart etcd before that";
         };
-        return new Cure.ByHand(
-                "On " + host.address() + ", take force-new-cluster out of " + cures.settingsFiles() + ". " + next,
-                cures.reloadCommands());
+        return host.settings()
+                .locate("force-new-cluster")
+                .remove()
+                .withSuffix(next)
+                .toCure(host.address());
     }
 
     private static Optional<Finding> detectLeftFiles(ObservedHost host, UnitFacts unit) {

@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -203,8 +202,7 @@ public final class RestartRiskDetector implements Detector {
         var at = host.address();
         var summary =
                 "The files of " + unit.name() + " on " + at + " were changed, and systemd has not been reloaded since.";
-        var cure = "On " + at
-                + ", read the change. If it is right, reload systemd, which restarts nothing. Then ask again.";
+        var cure = "On " + at + ", read the change. If it is right, reload systemd, which restarts nothing.";
         return Optional.of(UNIT_NOT_RELOADED
                 .on(at, summary)
                 .meaning("The next reload or boot applies the change. I cannot tell yet whether etcd starts with it.")
@@ -223,13 +221,18 @@ public final class RestartRiskDetector implements Detector {
             return Optional.empty();
         }
         if (data.wal().filter(log -> log.member().equals(member.id())).isEmpty()) {
-            return Optional.of(restartRiskFinding(
-                            LACKS_DATA, host, data.path() + " does not hold this member's write-ahead log")
-                    .curedBy(new Cure.ByHand(
-                            "On " + host.address() + ", see which files etcd has open. Correct the data directory in "
-                                    + new HostCures(host).settingsFiles() + ", or the mount above it. If the files were"
-                                    + " deleted, save a snapshot and replace the member.",
-                            "ls -l /proc/$(pgrep -ox etcd)/fd")));
+            return Optional.of(
+                    restartRiskFinding(LACKS_DATA, host, data.path() + " does not hold this member's write-ahead log")
+                            .curedBy(new Cure.ByHand(
+                                    "On " + host.address()
+                                            + ", see which files etcd has open. Correct the mount above the data"
+                                            + " directory, or "
+                                            + host.settings()
+                                                    .locate("data-dir")
+                                                    .change("correct")
+                                                    .toClause() + ". If the files were"
+                                            + " deleted, save a snapshot and replace the member.",
+                                    "ls -l /proc/$(pgrep -ox etcd)/fd")));
         }
         var strangers = host.view().facts().ownersBesides(host.etcdUser());
         if (host.etcdUser().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()) {

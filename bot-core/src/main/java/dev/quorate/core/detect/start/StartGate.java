@@ -87,7 +87,7 @@ public final class StartGate {
     private static StartVerdict judgeUnit(StartRequest start, ObservedHost host, UnitFacts unit) {
         if (unit.forcesNewCluster() && start.kind() != StartRequest.Kind.ALONE) {
             return refuseForcedStart(
-                    host, "On " + host.address() + ", remove that setting, and run `systemctl daemon-reload`.");
+                    host, host.settings().locate("force-new-cluster").remove().toSentence(host.address()));
         }
         var etcd = "etcd on " + host.address();
         return new StartSettingsCheck(host, unit)

@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartTrial.Lack;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.Comparator;
@@ -126,7 +125,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
                         && other.quotaAtStart(start).bytes() <= bytes);
         var hostsByAdvice = Stream.concat(Stream.of(this), others)
                 .collect(Collectors.groupingBy(
-                        check -> check.adviseRaise(2 * bytes, check.quotaAtStart(start)),
+                        check -> check.adviseRaise(2 * bytes),
                         LinkedHashMap::new,
                         Collectors.mapping(check -> check.host().address(), Collectors.toCollection(TreeSet::new))));
         return hostsByAdvice.entrySet().stream()
@@ -134,28 +133,9 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
                 .collect(Collectors.joining(" "));
     }
 
-    private String adviseRaise(long wanted, MemberQuota quota) {
-        return "raise quota-backend-bytes to at least " + wanted + describeWhereToSet(wanted, quota) + "."
-                + unit.supervisor().describeReload();
-    }
-
-    /// An observation has the merged settings of a unit, and does not tell which of its files sets a value.
-    private String describeWhereToSet(long wanted, MemberQuota quota) {
-        var inFiles = " in " + new HostCures(host).settingsFiles();
-        if (quota.source() != MemberQuota.Source.SETTINGS) {
-            return inFiles + ". Write it there as a plain number, and take it out of any wrapper script";
-        }
-        if (unit.container().isPresent() || unit.configFile().isPresent()) {
-            return inFiles;
-        }
-        if (unit.setting(MemberQuota.QUOTA_VARIABLE).isEmpty()) {
-            return ". It is not set yet, so run `systemctl edit " + unit.name() + "` and add `Environment="
-                    + MemberQuota.QUOTA_VARIABLE + "=" + wanted + "` below `[Service]`";
-        }
-        var files = HostCures.listUnitFiles(unit);
-        return files.size() == 1
-                ? inFiles
-                : ". To find the file that sets it, run `grep -i quota.backend " + String.join(" ", files) + "`";
+    private String adviseRaise(long wanted) {
+        var edit = host.settings().setOutsideScript("quota-backend-bytes", wanted);
+        return "raise quota-backend-bytes: " + edit.toClause() + ".";
     }
 
     private Optional<Database> databaseAtStart(StartRequest start) {

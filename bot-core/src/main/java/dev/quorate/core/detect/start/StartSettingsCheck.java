@@ -13,8 +13,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.facts.Formats;
-import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
@@ -88,8 +88,9 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                         "etcd " + version + " is installed, which no longer has the flag --"
                                 + Formats.sanitizeName(flag),
                         RenamedFlag.of(flag)
-                                .map(renamed -> renamed.adviseReplacement(unit))
-                                .orElse("remove that flag")));
+                                .map(renamed -> host.settings().locateFlag(flag).edit(renamed.adviseReplacement(unit)))
+                                .orElseGet(
+                                        () -> host.settings().locateFlag(flag).remove())));
     }
 
     /// 3.6 ignores the variable, but not what 3.5 has written with it.
@@ -116,13 +117,19 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                         .findFirst())
                 .flatMap(flag -> problemFixedByEdit(
                         SettingNames.toVariable(flag) + " is set both as a variable and as a flag",
-                        "remove the one that was added last"));
+                        host.settings()
+                                .locateFlag(flag)
+                                .remove()
+                                .withPrefix("keep the one with the right value: either ")
+                                .or(host.settings()
+                                        .locateVariable(SettingNames.toVariable(flag))
+                                        .remove())));
     }
 
     /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
     private Optional<Lack> checkLateParsedSettings() {
-        var retentionForm = "write a number or a time such as 24h";
-        var cipherForm = "write the names that begin with TLS_, without spaces,";
+        var retentionForm = "write a number or a time such as 24h for";
+        var cipherForm = "write the names that begin with TLS_, without spaces, for";
         return checkFormat("ETCD_AUTO_COMPACTION_RETENTION", SettingValues::isRetention, retentionForm)
                 .or(() -> checkFormat("ETCD_CIPHER_SUITES", SettingValues::isCipherList, cipherForm)
                         .filter(_ -> unit.configFile().isEmpty()
@@ -132,14 +139,16 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     private Optional<Lack> checkFormat(String variable, Predicate<String> isValid, String what) {
         return unit.setting(variable)
                 .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !isValid.test(value))
-                .flatMap(value ->
-                        problemFixedByEdit("etcd refuses `" + Formats.sanitizeName(value) + "` for " + variable, what));
+                .flatMap(value -> problemFixedByEdit(
+                        "etcd refuses `" + Formats.sanitizeName(value) + "` for " + variable,
+                        host.settings().locate(SettingNames.toFlag(variable)).change(what)));
     }
 
     /// Names the files of settings, which the preflight check on the host does not know.
     Lack addSettingsFiles(Lack found) {
         return found.kind() == Kind.SETTING
-                ? problemFixedByEdit(found.why(), "correct that").orElseThrow()
+                ? problemFixedByEdit(found.why(), host.settings().correctNamedIn(found.why()))
+                        .orElseThrow()
                 : found;
     }
 
@@ -154,7 +163,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .filter(listed -> own.stream().noneMatch(url -> url.port() == listed.port()))
                 .flatMap(listed -> problemFixedByEdit(
                         "it would listen at " + own.getFirst() + ", but the other members connect to " + listed,
-                        "correct listen-peer-urls"));
+                        host.settings().locate("listen-peer-urls").change("correct")));
     }
 
     private Optional<Lack> checkListenAddress() {
@@ -164,7 +173,8 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .filter(url -> !ALWAYS_BINDABLE.matcher(url.host()).matches())
                 .findFirst()
                 .flatMap(url -> problemFixedByEdit(
-                        "it would listen at " + url + ", and the host does not have that address", "correct that URL"));
+                        "it would listen at " + url + ", and the host does not have that address",
+                        host.settings().locateListenUrls(url::equals).change("correct")));
     }
 
     private Optional<Lack> checkPortsFree() {
@@ -175,7 +185,9 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .flatMap(other -> problemFixedByEdit(
                         "it would listen on port " + other.port() + ", which " + Formats.sanitizeName(other.program())
                                 + " holds",
-                        "choose another port"));
+                        host.settings()
+                                .locateListenUrls(url -> url.port() == other.port())
+                                .change("choose another port for")));
     }
 
     private Stream<Url> listenUrls() {
@@ -196,11 +208,8 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return host.inspection().stream().flatMap(inspection -> inspection.listeners().stream());
     }
 
-    private Optional<Lack> problemFixedByEdit(String why, String what) {
-        return problem(
-                why,
-                "On " + host.address() + ", " + what + " in " + new HostCures(host).settingsFiles() + "."
-                        + unit.supervisor().describeReload());
+    private Optional<Lack> problemFixedByEdit(String why, SettingEdit edit) {
+        return problem(why, edit.toSentence(host.address()));
     }
 
     private static Optional<Lack> problem(String why, String cure) {

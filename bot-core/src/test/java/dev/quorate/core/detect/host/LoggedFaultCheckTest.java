@@ -98,6 +98,20 @@ final class LoggedFaultCheckTest {
         assertThat(finding.commands()).containsExactly(START);
     }
 
+    @Test
+    void a_missing_working_directory_is_named_with_its_command_and_the_data_that_went_with_it() {
+        var lookups =
+                new HostLookups(List.of(), Optional.of(true), List.of(), List.of(), Optional.of("/var/lib/etcd2"));
+        var host = BrokenHost.failingWith("status=200/CHDIR").examined(exam -> exam.with(lookups));
+        var intact = host.finding("cannot-run-program");
+
+        assertThat(BrokenHost.commands(intact))
+                .contains("test -e /var/lib/etcd2 || install -d -m 700 -o etcd /var/lib/etcd2");
+        assertThat(intact.meaning()).doesNotContain("gone");
+        assertThat(host.where(SceneHost::wiped).finding("cannot-run-program").meaning())
+                .contains("data is gone too");
+    }
+
     private static BrokenHost failed(String error, Access access, Instant changed) {
         var paths = List.of(
                 new PathAccess("/etc/etcd", Use.ENTER, access, changed),

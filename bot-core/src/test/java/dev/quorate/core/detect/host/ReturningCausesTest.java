@@ -226,7 +226,8 @@ final class ReturningCausesTest {
         Supplier<List<Finding>> detect =
                 () -> new RecurringLimitDetector().in(seen().with(seen().exam().after(past)));
 
-        assertThat(FindingText.report(detect.get()).text()).contains("reached its quota", "auto-compaction-retention");
+        assertThat(FindingText.report(detect.get()).text())
+                .contains("reached its quota", "AUTO_COMPACTION_RETENTION=1h");
         ward.scene.host(1, host -> host.environment.put("ETCD_AUTO_COMPACTION_RETENTION", "1h"));
         assertThat(detect.get()).isEmpty();
     }

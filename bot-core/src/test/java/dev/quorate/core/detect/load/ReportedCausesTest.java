@@ -93,7 +93,7 @@ final class ReportedCausesTest {
                 .extracting(one -> one.code().id())
                 .containsExactly("peer-scheme-differs", "peer-scheme-differs", "peer-scheme-differs", "no-quorum");
         assertThat(found.getFirst().cures().getFirst().words())
-                .contains("to http://0.0.0.0:2380.", "10.0.1.2 and 10.0.1.3");
+                .contains("`ETCD_LISTEN_PEER_URLS=http://0.0.0.0:2380`", "10.0.1.2 and 10.0.1.3");
         assertThat(found).flatMap(Finding::commands).isEmpty();
     }
 
@@ -163,15 +163,15 @@ final class ReportedCausesTest {
                 List.of(),
                 List.of()));
 
-        assertThat(host.finding("data-dir-changed").cures().get(1).words()).contains("back to /srv/old in");
+        assertThat(host.finding("data-dir-changed").cures().get(1).words()).contains("set `ETCD_DATA_DIR=/srv/old` in");
         assertThat(host.advice()).endsWith("start member 10.0.1.2").noneMatch(line -> line.startsWith("replace"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "--data-dir=/srv/etcd, remove the variable ETCD_DATA_DIR",
+        "--data-dir=/srv/etcd, remove ETCD_DATA_DIR from",
         "--data-dir=${ETCD_DATA_DIR}/one, keep the value of --data-dir",
-        "--data-dir=${ETCD_DATA_DIR}, remove the flag --data-dir"
+        "--data-dir=${ETCD_DATA_DIR}, remove --data-dir from"
     })
     void of_a_setting_that_is_given_twice_the_value_of_the_flag_stays(String flag, String cure) {
         var finding = BrokenHost.failingWith(

@@ -187,7 +187,8 @@ final class BetweenMembersTest {
         var found = new JsonGatewayDetector().in(scene.state());
 
         assertThat(found).extracting(Finding::summary).containsExactly("etcd's JSON gateway is off on 10.0.1.2.");
-        assertThat(found.getFirst().cures().getFirst().words()).contains("enable-grpc-gateway in /etc/etcd.yaml");
+        assertThat(found.getFirst().cures().getFirst().words())
+                .contains("`enable-grpc-gateway: true` to /etc/etcd.yaml");
         assertThat(Findings.areHealthy(scene.state(), found)).isTrue();
         assertThat(new JsonGatewayDetector().in(scene.version(2, "3.5.16").state()))
                 .isEmpty();

@@ -117,8 +117,7 @@ final class ClientUrlDetectorTest {
                 .allSatisfy(finding -> assertThat(finding.cures().getFirst().introduction())
                         .contains(
                                 "On 10.0.1.1",
-                                "ETCD_ADVERTISE_CLIENT_URLS in /etc/default/etcd",
-                                "http://10.0.1.1:2379"));
+                                "`ETCD_ADVERTISE_CLIENT_URLS=http://10.0.1.1:2379` to /etc/default/etcd"));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class QuotaCausesTest {
         assertThat(ward.found()).containsExactly("quota-exceeded cluster", "never-compacted cluster");
         assertThat(Ward.lines(ward.findings().getFirst())).containsExactly("free space");
         assertThat(ward.findings().getFirst().cures().getLast().words())
-                .contains("ETCD_AUTO_COMPACTION_RETENTION in /etc/default/etcd");
+                .contains("`ETCD_AUTO_COMPACTION_RETENTION=1h` to /etc/default/etcd");
     }
 
     @Test

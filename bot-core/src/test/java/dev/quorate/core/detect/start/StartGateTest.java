@@ -179,15 +179,14 @@ class StartGateTest {
 
     @Test
     void a_quota_below_the_database_would_stop_all_writes() {
-        assertThat(refusal(withSmallQuota()))
-                .contains("the database is 20 MiB", "raise quota-backend-bytes to at least 41943040");
+        assertThat(refusal(withSmallQuota())).contains("the database is 20 MiB", "ETCD_QUOTA_BACKEND_BYTES=41943040");
     }
 
     @Test
     void the_quota_advice_says_where_to_set_it() {
         var inTwoFiles = withSmallQuota().host(1, host -> host.environmentFiles.add("/etc/default/etcd"));
         assertThat(refusal(inTwoFiles))
-                .contains("To find the file that sets it, run `grep -i quota.backend /etc/default/etcd /");
+                .contains("`grep -ns -e ETCD_QUOTA_BACKEND_BYTES /", " /etc/default/etcd` shows where");
 
         var unset =
                 besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(2L << 30)));
@@ -299,7 +298,7 @@ class StartGateTest {
         assertThat(verdict(scene)).isEqualTo(new StartVerdict.Safe());
         scene.host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
         assertThat(refusal(scene)).contains("etcd's default is only 2.0 GiB");
-        assertThat(refusal(scene.host(1, quota("8G")))).contains("plain number");
+        assertThat(refusal(scene.host(1, quota("8G")))).contains("set `ETCD_QUOTA_BACKEND_BYTES=6442450944`");
         assertThat(verdict(scene.host(1, quota("8000000000")))).isEqualTo(new StartVerdict.Safe());
     }
 

@@ -1,0 +1,280 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostLookups.SettingLine;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.SettingPlace.Spot;
+import dev.quorate.core.detect.facts.SettingPlace.Syntax;
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.SettingNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The one answer to "where is this setting defined on this host, or where must it be added?".
+///
+/// The unit's effective values decide the form: with a configuration file etcd ignores flags and variables, and it
+/// refuses a flag beside its variable. The host's `lines` then tell the file. If they were not read, a `grep` does.
+///
+/// - `willBeStopped`: whether `stop member` comes before the edit, and moves a static pod's manifest aside
+public record HostSettings(Address host, Optional<HostView> view, List<SettingLine> lines, boolean willBeStopped) {
+    private static final Pattern UNIT_FILE = Pattern.compile(".*\\.(service|container)(\\.d/.*\\.conf)?");
+
+    private static final Pattern NAMED_SETTING = Pattern.compile("(?:ETCD_|(?<![\\w-])--?)([A-Za-z][\\w-]*)");
+
+    /// An upgrade or a boot writes these files anew.
+    private static final Pattern OVERWRITTEN_FILE = Pattern.compile("/(usr/lib|usr/share|lib|run)/.*|.*[*?].*");
+
+    public HostSettings {
+        lines = List.copyOf(lines);
+    }
+
+    public static HostSettings of(Address host, ClusterState seen) {
+        var lines = seen.exam().of(host).map(exam -> exam.lookups().settingLines());
+        return new HostSettings(host, seen.host(host), lines.orElse(List.of()), false);
+    }
+
+    public static HostSettings of(HostView view) {
+        return new HostSettings(view.address(), Optional.of(view), List.of(), false);
+    }
+
+    /// Lists the files that may hold a unit's settings. A later one overrides an earlier one.
+    public static List<String> listFiles(UnitFacts unit) {
+        if (unit.supervisor() instanceof StaticPod) {
+            return List.of(unit.supervisor().isParked() ? Container.PARKED : Container.MANIFEST);
+        }
+        return Stream.of(
+                        listContainerEnvFiles(unit).stream(),
+                        Stream.of(unit.fragmentPath()),
+                        unit.dropIns().stream().map(HostView.DropIn::path).filter(path -> !StartLock.isLockFile(path)),
+                        unit.environmentFiles().stream(),
+                        findConfigFile(unit).stream())
+                .flatMap(files -> files)
+                .distinct()
+                .toList();
+    }
+
+    HostSettings afterStop() {
+        return new HostSettings(host, view, lines, true);
+    }
+
+    /// For a text of a plan, whose digest must not depend on what only a diagnosis reads.
+    public HostSettings withoutLines() {
+        return new HostSettings(host, view, List.of(), willBeStopped);
+    }
+
+    /// Finds a setting of etcd. `flag` has no dashes in front.
+    public SettingPlace locate(String flag) {
+        var unit = findUnit().orElse(null);
+        if (unit == null) {
+            return locateFlag(flag);
+        }
+        var configFile = findConfigFile(unit);
+        if (configFile.isPresent()) {
+            return locateKey(SettingNames.toConfigKey(flag), configFile.get(), unit);
+        }
+        var variable = SettingNames.toVariable(flag);
+        if (isStaticPod() && unit.setting(variable).isEmpty()) {
+            return new SettingPlace("--" + flag, Syntax.FLAG, List.of(), toSpot(findManifest(), 0));
+        }
+        return EtcdCommand.flags(unit).contains(flag) || isInScript("--" + flag)
+                ? locateFlag(flag)
+                : locateVariable(variable);
+    }
+
+    /// Returns the edit that sets a value which the bot must be able to read. It cannot read one in a script.
+    public SettingEdit setOutsideScript(String flag, Object value) {
+        var variable = SettingNames.toVariable(flag);
+        var unit = findUnit().filter(one -> findConfigFile(one).isEmpty()).orElse(null);
+        if (unit != null && (isInScript("--" + flag) || isInScript(variable))) {
+            var addition = locateNewVariable(variable, List.of(), unit).set(value);
+            return locate(flag).remove().and(addition);
+        }
+        var mayHaveScript = unit != null && EtcdCommand.of(unit).isEmpty();
+        return locate(flag).set(value).withSuffix(mayHaveScript ? ", and take it out of any wrapper script" : "");
+    }
+
+    /// Finds a flag that is on etcd's command line.
+    public SettingPlace locateFlag(String flag) {
+        return locateLast("--" + flag);
+    }
+
+    /// Finds a setting of the unit itself, such as `User=`.
+    public SettingPlace locateDirective(String name) {
+        return locateLast(name);
+    }
+
+    /// Finds a variable of etcd's environment.
+    public SettingPlace locateVariable(String name) {
+        var unit = findUnit().orElse(null);
+        if (unit == null) {
+            return locateLast(name);
+        }
+        var isSet = unit.startEnvironment().containsKey(name) || isInScript(name);
+        var found = isSet ? findSpots(name) : List.<Spot>of();
+        var isEditable =
+                isSet && !OVERWRITTEN_FILE.matcher(found.getLast().file()).matches();
+        if (isStaticPod()) {
+            return new SettingPlace(
+                    name, Syntax.POD_VARIABLE, found, isSet ? found.getLast() : toSpot(findManifest(), 0));
+        }
+        return isEditable
+                ? new SettingPlace(name, Syntax.VARIABLE, found, found.getLast())
+                : locateNewVariable(name, found, unit);
+    }
+
+    /// Finds the first of the settings with listen URLs that has such a URL, or else that of the peer URLs.
+    public SettingPlace locateListenUrls(Predicate<Url> isMeant) {
+        var flag = Stream.of("listen-peer-urls", "listen-client-urls", "listen-metrics-urls")
+                .filter(name -> findUnit().stream()
+                        .flatMap(unit -> UnitUrls.of(unit, SettingNames.toVariable(name)).stream())
+                        .anyMatch(isMeant))
+                .findFirst();
+        return locate(flag.orElse("listen-peer-urls"));
+    }
+
+    /// Returns the correction of the setting that an error of etcd names.
+    public SettingEdit correctNamedIn(String error) {
+        return NAMED_SETTING
+                .matcher(error)
+                .results()
+                .map(name -> SettingNames.normalize(name.group(1)))
+                .filter(flag -> FlagKind.of(flag).isPresent())
+                .findFirst()
+                .map(flag -> locate(flag).change("correct"))
+                .orElseGet(() -> edit("correct that setting"));
+    }
+
+    /// Returns an edit of settings that cannot be named, in the files from which etcd gets any.
+    public SettingEdit edit(String what) {
+        var onlyFile = findUnit().flatMap(unit -> findConfigFile(unit).or(unit.supervisor()::settingsFile));
+        var files = onlyFile.map(Stream::of)
+                .orElseGet(() -> lines.stream()
+                        .filter(line -> SettingNames.isVariable(line.name())
+                                || line.name().startsWith("--"))
+                        .map(SettingLine::file))
+                .distinct()
+                .map(file -> toSpot(file, 0))
+                .toList();
+        if (files.isEmpty()) {
+            return locateLast("ETCD_").edit(what);
+        }
+        return new SettingEdit(
+                what + " in " + Amounts.list(files.stream().map(Spot::file).toList()), files);
+    }
+
+    private SettingPlace locateKey(String key, String file, UnitFacts unit) {
+        var line = lines.stream()
+                .filter(one -> one.name().equals(key) && one.file().equals(file))
+                .mapToInt(SettingLine::line)
+                .max();
+        var spot = new Spot(file, line.orElse(0), false);
+        var isSet = line.isPresent()
+                || unit.configFile().stream().anyMatch(read -> read.settings().containsKey(key));
+        var syntax = key.contains(".") ? Syntax.NESTED_KEY : Syntax.KEY;
+        return new SettingPlace(key, syntax, isSet ? List.of(spot) : List.of(), spot);
+    }
+
+    /// An earlier `ExecStart=` is void, and so are its flags.
+    private SettingPlace locateLast(String name) {
+        var spot = findSpots(name).getLast();
+        return new SettingPlace(name, Syntax.FLAG, List.of(spot), spot);
+    }
+
+    /// An environment file overrides `Environment=`. A container gets neither from its unit.
+    private SettingPlace locateNewVariable(String name, List<Spot> found, UnitFacts unit) {
+        var isContainer = unit.container().isPresent();
+        var envFile = findLastKept((isContainer ? listContainerEnvFiles(unit) : unit.environmentFiles()).stream());
+        if (envFile.isPresent()) {
+            return new SettingPlace(name, Syntax.VARIABLE, found, toSpot(envFile.get(), 0));
+        }
+        if (isContainer) {
+            var quadlet = findLastKept(lines.stream().map(SettingLine::file).filter(f -> f.endsWith(".container")));
+            return quadlet.map(file -> new SettingPlace(name, Syntax.QUADLET_VARIABLE, found, toSpot(file, 0)))
+                    .orElseGet(() -> new SettingPlace(
+                            name,
+                            Syntax.RUN_VARIABLE,
+                            found,
+                            findSpots("ExecStart=").getLast()));
+        }
+        return findLastKept(lines.stream().map(SettingLine::file).filter(UNIT_FILE.asMatchPredicate()))
+                .map(file -> new SettingPlace(name, Syntax.UNIT_VARIABLE, found, toSpot(file, 0)))
+                .orElseGet(() -> new SettingPlace(name, Syntax.OVERRIDE_VARIABLE, found, toSpot(unit.name(), 0)));
+    }
+
+    /// Returns at least one spot, for a name that is known to be set.
+    private List<Spot> findSpots(String name) {
+        var found = lines.stream()
+                .filter(line -> line.name().equals(name))
+                .map(line -> toSpot(line.file(), line.line()))
+                .toList();
+        return found.isEmpty() ? List.of(describeSearch(name)) : found;
+    }
+
+    private Spot describeSearch(String name) {
+        var unit = findUnit().orElse(null);
+        if (unit == null) {
+            var set = view.flatMap(HostView::pod)
+                    .map(pod -> "the StatefulSet " + pod.set().name());
+            return new Spot(set.orElse(""), 0, false);
+        }
+        var files = isInScript(name) ? List.of(unit.script()) : listFiles(unit);
+        return files.size() == 1
+                ? toSpot(files.getFirst(), 0)
+                : new Spot(
+                        "the settings of " + unit.name(), 0, true, Optional.of(new SettingPlace.Search(name, files)));
+    }
+
+    private Spot toSpot(String file, int line) {
+        return new Spot(
+                isStaticPod() ? findManifest() : file,
+                line,
+                UNIT_FILE.matcher(file).matches());
+    }
+
+    private Optional<UnitFacts> findUnit() {
+        return view.flatMap(HostView::unit);
+    }
+
+    private String findManifest() {
+        var isParked = willBeStopped || findUnit().orElseThrow().supervisor().isParked();
+        return isParked ? Container.PARKED : Container.MANIFEST;
+    }
+
+    private boolean isStaticPod() {
+        return findUnit().flatMap(StaticPod::of).isPresent();
+    }
+
+    private boolean isInScript(String name) {
+        return view.flatMap(HostView::seen).stream()
+                .anyMatch(facts -> facts.symptoms().scriptFlags().contains(name));
+    }
+
+    private static Optional<String> findLastKept(Stream<String> files) {
+        return files.filter(OVERWRITTEN_FILE.asMatchPredicate().negate()).reduce((_, last) -> last);
+    }
+
+    private static Optional<String> findConfigFile(UnitFacts unit) {
+        return unit.configFile()
+                .map(HostView.ConfigFile::path)
+                .or(() -> unit.onHost("ETCD_CONFIG_FILE").filter(path -> path.startsWith("/")));
+    }
+
+    private static List<String> listContainerEnvFiles(UnitFacts unit) {
+        return ContainerRun.of(unit.expanded(unit.arguments())).stream()
+                .flatMap(run -> run.values("--env-file"))
+                .toList();
+    }
+}
