@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
@@ -10,6 +11,8 @@ import dev.quorate.core.cluster.Past.HostReading;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.ArrayList;
@@ -62,8 +65,22 @@ public record FailedReads(ClusterState seen) {
                 .filter(_ -> describeUnread(host).isPresent())
                 .map(earlier -> detectWith(complete(earlier)).stream()
                         .map(cause -> cause.meaning((describeAge(earlier) + " " + cause.meaning()).strip()))
+                        .map(cause -> hasFailedLook(host) ? withoutPresentFacts(cause, earlier) : cause)
                         .toList())
                 .orElse(List.of());
+    }
+
+    /// A plan would be refused now, with the advice for a host that is lost.
+    private static Finding withoutPresentFacts(Finding cause, HostReading earlier) {
+        var evidence = cause.evidence().stream()
+                .map(clue -> clue.quoted() ? clue : Clue.read(earlier.at(), clue.text()))
+                .toList();
+        var cures = List.<Cure>of(
+                new Cure.ByHand("I can repair " + earlier.view().address()
+                        + " only when it answers me over SSH. Check its load, and that of my own machine."),
+                new Cure.Command("Then I can plan the repair.", BotCommand.DIAGNOSE));
+        return new Finding(
+                cause.code(), cause.severity(), cause.subject(), cause.summary(), evidence, cause.meaning(), cures);
     }
 
     /// Says when a cause was seen, if this observation alone does not show it.

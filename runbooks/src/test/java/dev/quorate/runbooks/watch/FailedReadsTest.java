@@ -137,6 +137,17 @@ class FailedReadsTest {
     }
 
     @Test
+    void a_host_that_is_too_slow_for_a_look_is_not_advised_to_be_removed() throws InterruptedException {
+        wipe();
+        bot.seconds(20);
+        fail(Failure.LOOK);
+
+        assertThat(bot.reply("alice", "diagnose").text())
+                .contains("its data is gone", "Check its load")
+                .doesNotContain("remove member");
+    }
+
+    @Test
     void a_read_that_contradicts_the_cause_ends_it_for_good() throws InterruptedException {
         stopWithFullDisk();
         bot.site().hosts().disks.clear();
