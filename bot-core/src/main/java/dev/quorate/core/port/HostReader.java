@@ -24,8 +24,8 @@ public interface HostReader {
     HostView observe(Address host, Optional<HostFocus> focus, Duration deadline);
 
     /// Reads in one SSH session what may explain a fault of the etcd in this view. Changes nothing, never throws
-    /// because of the host, and returns within the deadline. The result names the parts that could not be read, which
-    /// are all of them if the host did not answer. Empty if this kind of host has no diagnostics.
+    /// because of the host, and returns within the deadline. The result names the parts that could not be read.
+    /// Empty if this kind of host has no diagnostics.
     Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline);
 
     /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new

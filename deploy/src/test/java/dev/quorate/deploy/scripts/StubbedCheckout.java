@@ -41,7 +41,7 @@ record StubbedCheckout(Path root) {
                 "[ \"$3\" != timeout ] || { shift 2; exec \"$@\"; }; echo lab \"$@\"; mkdir -p \"$QUORATE_LAB_STATE\"");
         checkout.program(
                 "deploy/quorate",
-                "[ $1 = chat ] || { echo ' ready, ' >&2; exec tail -f /dev/null; }; echo Calling alice.");
+                "[ $1 = chat ] || { echo ' ready, ' >&2; exec tail -f /dev/null; }; echo replace member 10.0.1.2");
         checkout.program("bin/id", "echo 0");
         checkout.program("bin/mvn", MAVEN_PASSES);
         checkout.program("bin/apt-get", "exit 1");
