@@ -310,14 +310,17 @@ public record ClusterState(
                 : stored.index() > 0 && stored.index() <= endpoints.size();
     }
 
-    /// Whether a cluster without quorum has such a restore on this host, under an id that it has never had. That data
-    /// is only a copy of somebody's file, and no member's.
+    /// Whether a cluster without quorum has such a restore on this host, under an id that cannot be its own: the bot
+    /// expects another, or a member's log has another. That data is only a copy of somebody's file.
     public boolean holdsForeignRestore(Address host) {
-        return clusterIdOn(host)
-                        .filter(id -> !lineage.accepts(id) && !lineage.knows(id))
-                        .isPresent()
-                && holdsUnusedRestore(host)
-                && health() instanceof ClusterHealth.NoQuorum;
+        var id = clusterIdOn(host).orElse(null);
+        if (id == null || lineage.knows(id) || !holdsUnusedRestore(host)) {
+            return false;
+        }
+        var hasRival = addresses().stream()
+                .filter(other -> clusterIdOn(other).filter(theirs -> !theirs.equals(id)).isPresent())
+                .anyMatch(other -> !holdsUnusedRestore(other) && !seemsRetired(other));
+        return (hasRival || !lineage.accepts(id)) && health() instanceof ClusterHealth.NoQuorum;
     }
 
     public ClusterState with(Lineage known) {

@@ -88,6 +88,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
         var steps = new ArrayList<>(stopSteps());
+        chosen.place().asHost().ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
         steps.add(lone.copyDataStep());
         if (isEtcd2()) {

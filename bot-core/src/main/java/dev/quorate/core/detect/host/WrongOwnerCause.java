@@ -63,7 +63,7 @@ public final class WrongOwnerCause implements HostCause {
         return !host.view().facts().wrongDataOwners().isEmpty()
                 && (!host.isMember()
                         || !host.hasWal()
-                        || host.seen().holdsForeignRestore(host.address())
+                        || (host.quorum().isEmpty() && host.seen().holdsUnusedRestore(host.address()))
                         || JoinAdvice.at(host.address(), host.seen()).isPresent());
     }
 
