@@ -91,7 +91,7 @@ public abstract class RenderingContract<M> {
             isSafe(rendering().renderMention(card, List.of()));
             isSafe(rendering().renderReminder(card, List.of()));
             if (round % 10 == 0) {
-                isSafe(rendering().renderNotice(new Notice.PlanPreviewed(card)));
+                isSafe(rendering().renderNotice(new Notice.PlanPreviewed(card, "")));
             }
         }
     }

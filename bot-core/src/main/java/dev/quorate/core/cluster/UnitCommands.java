@@ -14,12 +14,23 @@ public final class UnitCommands {
     public static final String PARK_MANIFEST = "find " + Container.MANIFEST
             + " -prune -xtype f -exec mv -T --backup=numbered {} " + Container.PARKED + " ';'";
 
+    /// Prints the path of a pod's manifest, wherever it is at that moment.
+    public static final String FIND_MANIFEST =
+            "find " + Container.MANIFEST + " " + Container.PARKED + " -prune -xtype f -print -quit 2>/dev/null";
+
     private UnitCommands() {}
 
     /// A pod outlives its kubelet.
     public static List<String> stop(String unit) {
         var stop = "systemctl stop " + ONLY_THIS_UNIT + " " + unit;
         return Container.isKubelet(unit) ? List.of(stop, Container.END_POD) : List.of(stop);
+    }
+
+    /// Like `stop`, for a script. The command that ends a pod does not wait, and fails once the pod has ended.
+    public static List<String> stopAndWait(String unit) {
+        return stop(unit).stream()
+                .map(command -> command.equals(Container.END_POD) ? "while " + command + "; do sleep 1; done" : command)
+                .toList();
     }
 
     /// Stops etcd and keeps it stopped. A node gets its kubelet back.

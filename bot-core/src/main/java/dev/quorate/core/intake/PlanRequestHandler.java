@@ -104,7 +104,9 @@ public record PlanRequestHandler(
                         queue,
                         attempt.seen(),
                         person.isPresent());
-            case Plan plan when planRequest.preview() -> preview(incoming, denials.addTo(plan, incoming.text()));
+            case Plan plan
+            when planRequest.preview() ->
+                preview(incoming, denials.addTo(plan, incoming.text()), queue, attempt.seen());
             case Plan plan -> propose(incoming, denials.addTo(plan, incoming.text()), queue);
         }
     }
@@ -215,12 +217,12 @@ public record PlanRequestHandler(
         return planner.plan(planRequest, asker, seen, watch.addHostReadings(withPast));
     }
 
-    private void preview(IncomingMessage incoming, Plan plan) {
+    private void preview(IncomingMessage incoming, Plan plan, RunQueue queue, ClusterState seen) {
         var proposed = new RunEvent.Proposed(toRequest(plan, incoming), incoming.place());
         var progress = RunProgress.of(List.of(new RunEntry(new RunId("preview"), 1, clock.now(), proposed)));
-        notifier.tell(
-                incoming.place(),
-                new Notice.PlanPreviewed(Card.of(progress, endpointChooser.chooseEndpoint(progress))));
+        var card = Card.of(progress, endpointChooser.chooseEndpoint(progress));
+        var script = new RequestPlanner(planning, queue.cluster(), store.disk(), clock).writeScript(plan, seen);
+        notifier.tell(incoming.place(), new Notice.PlanPreviewed(card, script.orElse("")));
     }
 
     /// Leaves out chats that are not connected, so that the audit record does not claim that they showed the plan.

@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
@@ -34,6 +35,13 @@ public final class FullPlanLayout {
                 fileName(card),
                 TextEscaper.escapeLabel("Plan " + digest.brief() + ": " + plan.title()),
                 text + "\n\ndigest of the plan: " + digest.hex() + "\n");
+    }
+
+    /// Returns a preview as a file. Nothing follows its script, because a pasted line would reach the script's prompt.
+    public static TextAttachment toAttachment(Notice.PlanPreviewed preview) {
+        var file = toAttachment(preview.card());
+        var text = preview.text().lines().map(line -> Line.of(line).toPlainText() + "\n");
+        return new TextAttachment(file.fileName(), file.title(), text.collect(Collectors.joining()));
     }
 
     /// Splits the plan into numbered parts of at most `most` characters. A line that is too long for one part

@@ -27,12 +27,12 @@ public final class NoticeLayout {
     public static MessageLayout of(Notice notice, MessageSizeLimits limits) {
         return switch (notice) {
             case Notice.CardShown(var card) -> MessageLayout.of(List.of(Line.bold(CardHeadline.of(card))));
-            case Notice.PlanPreviewed(var card) ->
+            case Notice.PlanPreviewed preview ->
                 new MessageLayout(
-                        List.of(Line.bold(CardHeadline.of(card))),
+                        List.of(Line.bold(CardHeadline.of(preview.card()))),
                         List.of(),
                         false,
-                        Optional.of(FullPlanLayout.toAttachment(card)));
+                        Optional.of(FullPlanLayout.toAttachment(preview)));
             case Notice.Offered(var text, var commands) ->
                 layOutText("", text, limits).withButtons(commands);
             case Notice.AlreadyAsked(var card) ->

@@ -40,10 +40,17 @@ public sealed interface Notice {
 
     /// A plan shown on request with all its commands; nobody is asked to approve it. The card's state is WAITING and
     /// its run id refers to no run.
-    record PlanPreviewed(Card card) implements Notice {
+    ///
+    /// - `script`: the commands in a form that can be pasted, or empty if the plan has none
+    record PlanPreviewed(Card card, String script) implements Notice {
         @Override
         public String text() {
-            return PlanPlainText.of(card.plan()) + "\n" + PlanPlainText.listCommands(card);
+            return PlanPlainText.of(card.plan())
+                    + "\n\n"
+                    + (script.isEmpty()
+                            ? "These commands are for reading. I cannot make a script of this plan.\n"
+                                    + PlanPlainText.listCommands(card)
+                            : script);
         }
     }
 

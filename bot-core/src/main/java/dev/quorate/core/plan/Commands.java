@@ -1,8 +1,16 @@
 package dev.quorate.core.plan;
 
+import static dev.quorate.core.plan.HostShell.asRoot;
+import static dev.quorate.core.plan.HostShell.command;
+import static dev.quorate.core.plan.HostShell.sudo;
+import static dev.quorate.core.plan.HostShell.withInput;
+
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.Url;
@@ -11,44 +19,47 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The exact commands and file contents that a person would type for an action. They are used for the full plan, for
-/// `--json`, and to compare Quorate with manual work. Quorate never runs these lines: it calls etcd's API and sends
-/// fixed scripts. `NEW_ID` stands for the id that the added member gets.
+/// The commands and file contents that a person would type for an action. They are used for the full plan, for
+/// `--json`, and for the script of a preview. Quorate never runs these lines: it calls etcd's API and sends fixed
+/// scripts.
 public final class Commands {
+
     private Commands() {}
 
-    /// Returns the commands of a whole step: the action, then the check that proves it, with its wait. `via` is a
-    /// healthy endpoint for etcdctl, and `generation` is that of the members.
+    /// Returns the commands of a whole step: the action, then those that show its result. `via` is a healthy endpoint
+    /// for etcdctl, and `generation` is that of the members.
     public static List<String> of(Step step, Url via, Generation generation) {
-        var etcdctl = new EtcdctlCommands(via, generation);
-        var commands = new ArrayList<>(step.changes() ? commandsForAction(step.action(), etcdctl) : List.<String>of());
-        commands.addAll(commandsForCheck(step.after(), etcdctl));
-        return commands;
+        var endpoints = new StepEndpoints(via, List.of(), StepEndpoints.like(via));
+        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), "");
+        return withCheck(step.changes() ? action : List.of(), step, endpoints, generation);
     }
 
-    /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own.
+    /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own. Another member
+    /// takes the place of `via` while that one does not serve.
     public static List<String> of(Plan plan, Step step, Url via) {
+        var number = Math.max(1, plan.steps().indexOf(step) + 1);
+        var endpoints = StepEndpoints.at(plan, number, via, StepEndpoints.like(via));
         var pod = step.effects().host().flatMap(plan::podOn);
         var onHost = step.action().as(Action.OnHost.class);
-        if (pod.isPresent() && onHost.isPresent()) {
-            var etcdctl = new EtcdctlCommands(via, plan.generation());
-            return commandsInPod(PodCommands.inPlan(plan, pod.get(), false), onHost.get(), step.after(), etcdctl);
+        if (pod.isEmpty() || onHost.isEmpty()) {
+            return withCheck(forAction(plan, step, endpoints.via()), step, endpoints, plan.generation());
         }
-        var commands = new ArrayList<String>();
-        step.action()
-                .as(Action.Starts.class)
-                .filter(start -> plan.fingerprint().isLockedOn(start.host()))
-                .ifPresent(start -> StartLock.liftCommands(start.unit())
-                        .forEach(command -> commands.add(sudoOverSsh(start.host(), command))));
-        for (var command : of(step, via, plan.generation())) {
-            plan.focusOf(step)
-                    .filter(focus -> !focus.walDirectory().isEmpty()
-                            && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
-                    .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
-                            .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
-            commands.add(command);
-        }
-        return commands;
+        var inPod = PodCommands.inPlan(plan, pod.get(), false);
+        var own = inPod.of(onHost.get());
+        var ssh = sudo(onHost.get().host(), "");
+        return withCheck(own.isEmpty() ? commandsOnHost(onHost.get(), "") : own, step, endpoints, plan.generation())
+                .stream()
+                .map(line -> line.startsWith(ssh) ? inPod.inHelper(line.substring(ssh.length()), "") : line)
+                .toList();
+    }
+
+    /// Returns the whole plan as a script that can be pasted into a shell, after some sentences about it. Empty if
+    /// no script can do the plan.
+    ///
+    /// - `seen`: the observation that the plan was made from
+    /// - `bot`: what the bot shows to etcd
+    public static Optional<String> script(Plan plan, ClusterState seen, Credentials bot) {
+        return new PastedScript(plan, seen, bot).write();
     }
 
     /// Returns an action on a pod as lines of the script that Quorate prints when it may not change the pods. They call
@@ -59,106 +70,27 @@ public final class Commands {
                 .orElse(List.of());
     }
 
-    private static List<String> commandsInPod(
-            PodCommands pod, Action.OnHost action, Check after, EtcdctlCommands etcdctl) {
-        var own = pod.of(action);
-        var ssh = sudoOverSsh(action.host(), "");
-        return Stream.concat(
-                        (own.isEmpty() ? commandsOnHost(action) : own).stream(),
-                        commandsForCheck(after, etcdctl).stream())
-                .map(line -> line.startsWith(ssh) ? pod.inHelper(line.substring(ssh.length()), "") : line)
+    /// Returns the commands that change something, for a step on the cluster or on a machine.
+    static List<String> forAction(Plan plan, Step step, Url via) {
+        var commands = new ArrayList<String>();
+        if (step.action() instanceof Action.Starts start && plan.fingerprint().isLockedOn(start.host())) {
+            commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit())));
+        }
+        if (step.changes()) {
+            var wal = plan.focusOf(step).map(HostFocus::walDirectory).orElse("");
+            commands.addAll(commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal));
+        }
+        return commands;
+    }
+
+    private static List<String> withCheck(
+            List<String> action, Step step, StepEndpoints endpoints, Generation generation) {
+        var readings = new CheckCommands(endpoints, generation).of(step.after());
+        return Stream.concat(action.stream(), readings.stream().map(CheckCommands.Reading::command))
                 .toList();
     }
 
-    private static List<String> commandsForCheck(Check check, EtcdctlCommands etcdctl) {
-        return switch (check) {
-            case Check.Anything _ -> List.of();
-            case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _, DataCheck.Covered _ ->
-                List.of();
-            case PodCheck onPod ->
-                List.of("kubectl -n " + onPod.pod().namespace() + " get pod "
-                        + onPod.pod().name());
-            case ClusterCheck.StillDown _,
-                    DataCheck.DownWithoutMore _,
-                    DataCheck.LossAccepted _,
-                    ClusterCheck.Leads _,
-                    ClusterCheck.LedByAnother _,
-                    ClusterCheck.CaughtUp _ -> List.of(etcdctl.statusCommand());
-            case ClusterCheck.Absent _, ClusterCheck.Joined _, ClusterCheck.Listed _, ClusterCheck.NobodyAt _ ->
-                List.of(etcdctl.memberListCommand());
-            case ClusterCheck.StandsAlone _, DataCheck.WritesAlone _, ClusterCheck.PeerUrlIs _ ->
-                List.of(etcdctl.memberListCommand());
-            case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _, RecoveryCheck.ServesOrDenies _ ->
-                List.of(etcdctl.statusCommand());
-            case RecoveryCheck.StartedWith(var settings) -> commandsForCheck(settings, etcdctl);
-            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _, CureCheck.NeverJoined _ ->
-                List.of(etcdctl.statusCommand());
-            case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
-            case SpaceCheck.MayBlock _,
-                    SpaceCheck.Shrunk _,
-                    SpaceCheck.BelowQuota _,
-                    SpaceCheck.Replayed _,
-                    SpaceCheck.FitsQuota _ -> List.of(etcdctl.statusCommand());
-            case SpaceCheck.Compacted _ -> List.of();
-            case SpaceCheck.Disarmed _ -> List.of(etcdctl.command("alarm list"));
-            case SpaceCheck.TakesWrites _ -> List.of(etcdctl.command("lease grant 60"));
-            case RestartCheck.ComesBack _, RestartCheck.Steady _ -> List.of(etcdctl.statusCommand());
-            case RestartCheck.Resumed(var host, var unit) ->
-                List.of(systemctlShow(host, unit, "LoadState,ActiveState"));
-            case RestartCheck.DependentsRun run ->
-                run.units().stream()
-                        .map(unit -> systemctlShow(run.host(), escapeForSshShell(unit), "ActiveState"))
-                        .toList();
-            case CureCheck.OwnedBy _, CertificateCheck _, VolumeCheck _ -> List.of();
-            case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.pingCommand());
-            case HostCheck.Enabled(var host, var unit, _) ->
-                List.of("ssh " + host + " systemctl is-enabled " + unit);
-            case HostCheck.DataEntry(var host, var directory, _) -> asRoot(host, "ls -A " + directory);
-            case HostCheck.Runs(var host, var unit) -> List.of(systemctlShow(host, unit, "ActiveState,MainPID"));
-            case HostCheck.HoldsLog(var host, var directory, _) ->
-                asRoot(host, "ls -A " + directory + "/member/wal");
-            case ClusterCheck.AllHealthy _,
-                    RecoveryCheck.AllBack _,
-                    RecoveryCheck.Reached _,
-                    ClusterCheck.HealthyVoters _ -> List.of(etcdctl.healthCommand());
-            case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashCommand());
-            case DataCheck.LogCommitted _,
-                    RecoveryCheck.Reproducible _,
-                    RecoveryCheck.SelfPromoted _,
-                    RecoveryCheck.FurthestOfSide _ -> List.of();
-            case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.command("alarm list"));
-            case HostCheck.Fenced(var host, var unit) ->
-                List.of(systemctlShow(host, unit, "LoadState,ActiveState,MainPID"));
-            case HostCheck.Unmasked(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState"));
-            case HostCheck.Cleared(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState,DropInPaths"));
-            case HostCheck.NoData(var host, var directory) -> asRoot(host, "ls -A " + directory);
-            case HostCheck.NothingAside(var host, var directory, _) -> asRoot(host, "ls -A " + directory);
-            case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);
-            case HostCheck.StartLocked(var host, var unit) -> List.of("ssh " + host + " cat " + StartLock.path(unit));
-            case HostCheck.RivalManifest(var host, _, _) -> asRoot(host, "ls " + Container.MANIFESTS);
-            case HostCheck.DropInGone(var host, var path) -> List.of("ssh " + host + " test ! -e " + path);
-            case HostCheck.Computed(var host, var unit, _, _, _, _) -> showUnitSettings(host, unit);
-            case ClusterCheck.Answers(var host, _, _) ->
-                List.of("until curl -fsm 2 " + etcdctl.via().scheme() + "://" + host + ":"
-                        + etcdctl.via().port() + "/health; do sleep 0.05; done");
-            case HostCheck.RestartsFromLog(var host, _, _, var settings) ->
-                List.of(
-                        sudoOverSsh(host, "systemctl cat " + settings.unit()),
-                        systemctlShow(host, settings.unit(), "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
-        };
-    }
-
-    private static List<String> showUnitSettings(Address host, String unit) {
-        return List.of(
-                "ssh " + host + " journalctl -q _PID=1 -u " + unit + " -n 20",
-                systemctlShow(host, unit, "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
-    }
-
-    private static String systemctlShow(Address host, String unit, String properties) {
-        return "ssh " + host + " systemctl show " + unit + " -p " + properties;
-    }
-
-    private static List<String> commandsForAction(Action action, EtcdctlCommands etcdctl) {
+    private static List<String> commandsForAction(Action action, EtcdctlCommands etcdctl, String wal) {
         return switch (action) {
             case Action.Look _ -> List.of(etcdctl.statusCommand());
             case Action.SaveSnapshot(var from, var file) ->
@@ -168,7 +100,7 @@ public final class Commands {
             case Action.AddLearner(var url) -> List.of(etcdctl.command("member add --learner NEW --peer-urls=" + url));
             case Action.AddVoter(var url) -> List.of(etcdctl.memberAddCommand("NEW", url));
             case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.memberUpdateCommand(id, url));
-            case Action.Promote _ -> List.of(etcdctl.command("member promote NEW_ID"));
+            case Action.Promote(var url) -> List.of(etcdctl.command("member promote " + etcdctl.lookUpId(url)));
             case Action.Compact(var at, var revision) ->
                 List.of(new EtcdctlCommands(at, etcdctl.generation())
                         .command("--command-timeout=30m compaction --physical " + revision));
@@ -177,73 +109,78 @@ public final class Commands {
                         .command("--command-timeout=30m defrag"));
             case Action.DisarmCorrupt _, Action.DisarmAlarms _, Action.DisarmNoSpace _ ->
                 List.of(etcdctl.command("alarm disarm"));
-            case Action.RemoveAdded _ -> List.of(etcdctl.command("member remove NEW_ID"));
-            case Action.OnHost onHost -> commandsOnHost(onHost);
+            case Action.RemoveAdded(var url) -> List.of(etcdctl.command("member remove " + etcdctl.lookUpId(url)));
+            case Action.OnHost onHost -> commandsOnHost(onHost, wal);
         };
     }
 
-    private static List<String> commandsOnHost(Action.OnHost action) {
+    /// `wal` is the directory of the log, or empty if the log is in the data directory.
+    private static List<String> commandsOnHost(Action.OnHost action, String wal) {
         var at = action.host();
         return switch (action) {
             case Action.Disable(_, var unit)
-            when Container.isKubelet(unit) ->
-                asRoot(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED);
+            when Container.isKubelet(unit) -> asRoot(at, UnitCommands.PARK_MANIFEST);
             case Action.Enable(_, var unit)
-            when Container.isKubelet(unit) -> asRoot(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST);
+            when Container.isKubelet(unit) -> asRoot(at, StartLock.liftCommandsIfLocked(unit));
             case Action.RemoveDropIn(_, var unit, var path)
-            when Container.isKubelet(unit) -> asRoot(at, "umount " + Container.MANIFEST, "rm -f " + path);
+            when Container.isKubelet(unit) ->
+                asRoot(
+                        at,
+                        "while grep -q ' " + Container.MANIFEST + " ' /proc/self/mountinfo; do umount "
+                                + Container.MANIFEST + "; done",
+                        command("rm -f", path));
             case Action.Fence(_, var unit) -> stopCommands(at, unit);
             case Action.StopMember(_, var unit, _) -> stopCommands(at, unit);
             case Action.UnmaskAndStart(_, var unit) ->
-                asRoot(at, Mask.unmaskCommand(unit), "systemctl daemon-reload", "systemctl start --no-block " + unit);
+                asRoot(at, Mask.unmaskCommand(unit), UnitCommands.RELOAD, "systemctl start --no-block " + unit);
             case Action.SetAside(_, var directory, var suffix) ->
-                asRoot(
-                        at,
-                        "mv -T " + directory + "/member " + directory + "/member." + suffix,
-                        "mv -T " + directory + "/proxy " + directory + "/proxy." + suffix);
+                asRoot(at, rename(directory, wal, "", "." + suffix));
             case Action.PutBack(_, var directory, var suffix) ->
-                asRoot(
-                        at,
-                        "mv -T " + directory + "/member." + suffix + " " + directory + "/member",
-                        "mv -T " + directory + "/proxy." + suffix + " " + directory + "/proxy");
+                asRoot(at, rename(directory, wal, "." + suffix, ""));
             case Action.WriteDropIn(_, _, var path, var content) ->
-                List.of(sudoOverSsh(at, "install -D -m 0644 /dev/stdin " + path) + " <<'END'\n" + content + "END");
-            case Action.RemoveDropIn(_, _, var path) -> asRoot(at, "rm -f " + path);
+                List.of(withInput(at, command("install -D -m 0644 /dev/stdin", path), content));
+            case Action.RemoveDropIn(_, _, var path) -> asRoot(at, command("rm -f", path));
             case Action.UnmaskAndReload(_, var unit) ->
+                List.of(
+                        sudo(at, Mask.unmaskCommand(unit)),
+                        sudo(at, UnitCommands.RELOAD),
+                        sudo(at, "systemd-analyze verify --man=no " + unit) + " || true");
+            case Action.Mount(_, var directory, var byUnit) ->
+                asRoot(at, command(byUnit ? "systemctl start" : "mount", directory));
+            case Action.ChangeOwner(_, var directory, var owner) ->
                 asRoot(
                         at,
-                        Mask.unmaskCommand(unit),
-                        "systemctl daemon-reload",
-                        "systemd-analyze verify --man=no " + unit);
-            case Action.Mount(_, var directory, var byUnit) ->
-                asRoot(at, (byUnit ? "systemctl start " : "mount ") + directory);
-            case Action.ChangeOwner(_, var directory, var owner) ->
-                asRoot(at, "chown -h " + owner + ": " + directory, "chown -hR " + owner + ": " + directory + "/member");
+                        Stream.concat(
+                                        Stream.of(command("chown -h", owner + ":", directory)),
+                                        listData(directory, wal)
+                                                .map(path -> ifExists(path, "chown -hR", owner + ":", path)))
+                                .toList());
             case Action.StartDependents(_, var units, _) ->
                 units.stream()
-                        .map(unit -> sudoOverSsh(
-                                at,
-                                "systemctl start --no-block " + UnitCommands.ONLY_THIS_UNIT + " "
-                                        + escapeForSshShell(unit)))
+                        .map(unit -> sudo(at, command("systemctl start --no-block", UnitCommands.ONLY_THIS_UNIT, unit)))
                         .toList();
-            case Action.Reload _ -> asRoot(at, "systemctl daemon-reload");
-            case Action.Starts start -> asRoot(at, "systemctl start --no-block " + start.unit());
+            case Action.Reload _ -> asRoot(at, UnitCommands.RELOAD);
+            // After a crash loop, systemd would refuse the start. It cannot reset a unit that it has not loaded.
+            case Action.Starts start ->
+                List.of(
+                        sudo(at, "systemctl reset-failed " + start.unit()) + " || true",
+                        sudo(at, "systemctl start --no-block " + start.unit()));
             case Action.WriteSettings(_, var path, var owner, var content) ->
-                List.of(sudoOverSsh(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
-                        + SettingsRedactor.redact(content) + "END");
-            case Action.MoveManifest(_, var from, var to) ->
-                asRoot(at, "mv -nT " + escapeForSshShell(from) + " " + escapeForSshShell(to));
-            case Action.RemoveSettings(_, var path) -> asRoot(at, "rm -f " + path);
-            case Action.LockStart locking ->
-                List.of(sudoOverSsh(at, "sh") + " <<'END'\n"
-                        + String.join("\n", locking.lock().commands()) + "\nEND");
+                List.of(withInput(
+                        at,
+                        command("install -D -m 0600 -o", owner, "/dev/stdin", path),
+                        SettingsRedactor.redact(content)));
+            case Action.MoveManifest(_, var from, var to) -> asRoot(at, command("mv -nT", from, to));
+            case Action.RemoveSettings(_, var path) -> asRoot(at, command("rm -f", path));
+            case Action.LockStart locking -> asRoot(at, locking.lock().commands());
             case Action.Disable(_, var unit) -> asRoot(at, "systemctl disable " + unit);
             case Action.Enable(_, var unit) -> asRoot(at, "systemctl enable " + unit);
             case Action.CopyData(_, var directory, var suffix) ->
                 asRoot(
                         at,
-                        "cp -aT " + directory + "/member " + directory + "/member." + suffix,
-                        "find " + directory + "/member." + suffix + " -type f -exec cksum {} +");
+                        listData(directory, wal)
+                                .flatMap(path -> copy(path, path + "." + suffix))
+                                .toList());
             case Action.CommitLog(_, var directory) ->
                 List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
                         + " to the last file in "
@@ -251,54 +188,70 @@ public final class Commands {
             case Action.BackUpData(_, var directory, var suffix) ->
                 asRoot(
                         at,
-                        "etcdctl backup --data-dir " + directory + " --backup-dir " + directory + "/backup." + suffix,
-                        "find " + directory + "/backup." + suffix + " -type f -exec sha256sum {} +");
+                        command(
+                                "etcdctl backup --data-dir",
+                                directory,
+                                "--backup-dir",
+                                directory + "/backup." + suffix),
+                        command("find", directory + "/backup." + suffix)
+                                + command(
+                                        " -type f -exec sha256sum {} + >",
+                                        directory + "/backup." + suffix + ".sha256"));
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
-                List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
-            case Action.RestoreData made -> restoreCommands(made);
+                List.of(sudo(at, command("install -D -m 0600 /dev/stdin", directory + "/" + name))
+                        + command(" <", file));
+            case Action.RestoreData made -> restoreCommands(made, wal);
             case PodAction onPod -> new PodCommands(onPod.pod(), Optional.empty(), false).of(onPod);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }
 
-    private static List<String> restoreCommands(Action.RestoreData made) {
+    private static Stream<String> listData(String directory, String wal) {
+        return Stream.of(wal, directory + "/member").filter(path -> !path.isEmpty());
+    }
+
+    private static List<String> rename(String directory, String wal, String from, String to) {
+        return Stream.concat(listData(directory, wal), Stream.of(directory + "/proxy"))
+                .map(path -> ifExists(path + from, "mv -T", path + from, path + to))
+                .toList();
+    }
+
+    private static String ifExists(String path, String start, String... arguments) {
+        return command("test ! -e", path) + " || " + command(start, arguments);
+    }
+
+    /// The checksums come last, and say that the copy is whole.
+    private static Stream<String> copy(String from, String to) {
+        return Stream.of(
+                command("cp -aT", from, to),
+                command("cd", to),
+                command(
+                        "find . -type f ! -name '[01].tmp' -print0 | LC_ALL=C sort -z | xargs -0 cksum >",
+                        to + ".cksum"));
+    }
+
+    private static List<String> restoreCommands(Action.RestoreData made, String wal) {
         var data = made.dataDirectory();
-        var fresh = data + "/restored";
-        var restore = restoreProgram(made) + " " + String.join(" ", made.arguments(fresh));
-        var chown = "chown -R " + made.owner() + " " + fresh;
-        return asRoot(made.host(), restore, chown, "mv -T " + fresh + "/member " + data + "/member");
+        var fresh = made.stagingDirectory();
+        var tool = HostShell.tool(made.program(), List.of(data), false);
+        var commands = new ArrayList<>(List.of(
+                command("rm -rf", fresh),
+                command(tool, made.arguments(fresh).toArray(String[]::new)) + " </dev/null",
+                command("chown -R", made.owner() + ":", fresh)));
+        if (!wal.isEmpty()) {
+            commands.add(command("mv -T", fresh + "/member/wal", wal));
+        }
+        commands.add(command("mv -T", fresh + "/member", data + "/member"));
+        commands.add(command("rmdir", fresh));
+        if (!made.owner().equals("root")) {
+            commands.add(command("chown", made.owner() + ":", data));
+        }
+        return asRoot(made.host(), commands);
     }
 
     private static List<String> stopCommands(Address at, String unit) {
         var commands = new ArrayList<>(List.of(Mask.maskCommand(unit), UnitCommands.RELOAD));
-        commands.addAll(UnitCommands.stop(unit));
-        return commands.stream().map(command -> sudoOverSsh(at, command)).toList();
-    }
-
-    /// Escapes what the local shell, or the one behind ssh, would interpret.
-    private static String escapeForSshShell(String path) {
-        return path.replaceAll("[\\p{Punct} &&[^/._+:@-]]", "\\\\\\\\\\\\$0");
-    }
-
-    private static String sudoOverSsh(Address at, String command) {
-        return "ssh " + at + " sudo " + command;
-    }
-
-    private static List<String> asRoot(Address at, String... commands) {
-        return Stream.of(commands).map(command -> sudoOverSsh(at, command)).toList();
-    }
-
-    /// `program` is either a program on the host or `ENGINE:IMAGE#TOOL`.
-    private static String restoreProgram(Action.RestoreData made) {
-        var parts = made.program().replaceFirst(":", "#").split("#", -1);
-        var data = made.dataDirectory();
-        if (parts.length < 3) {
-            return "env ETCDCTL_API=3 " + made.program();
-        }
-        return parts[0].equals("ctr")
-                ? "ctr -n k8s.io run --rm --mount type=bind,src=" + data + ",dst=" + data + ",options=rbind:rw "
-                        + parts[1] + " restore " + parts[2]
-                : parts[0] + " run --rm --network=none -v " + data + ":" + data + " --entrypoint=" + parts[2] + " "
-                        + parts[1];
+        commands.addAll(UnitCommands.stopAndWait(unit));
+        return asRoot(at, commands);
     }
 }

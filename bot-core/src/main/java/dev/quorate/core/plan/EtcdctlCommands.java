@@ -17,6 +17,26 @@ record EtcdctlCommands(Url via, Generation generation) {
         return command(pickByApiVersion("cluster-health", "endpoint health --cluster"));
     }
 
+    /// The command that shows which leader this member follows.
+    String leaderCommand() {
+        return command(pickByApiVersion("member list", "endpoint status -w fields"));
+    }
+
+    /// The command that asks this member alone.
+    String ownHealthCommand() {
+        return command(pickByApiVersion("cluster-health", "endpoint health"));
+    }
+
+    /// The command that shows whether the cluster takes writes. It changes no key.
+    String writeCommand() {
+        return command(pickByApiVersion("cluster-health", "lease grant 60"));
+    }
+
+    /// Returns a word that the shell replaces with the id of the member at this peer URL.
+    String lookUpId(Url peerUrl) {
+        return "\"$(" + memberListCommand() + " | grep -F ' " + peerUrl + ",' | cut -d, -f1)\"";
+    }
+
     /// The command that shows the leader. The v2 member list shows it, the v3 list does not.
     String statusCommand() {
         return command(pickByApiVersion("member list", "endpoint status --cluster"));

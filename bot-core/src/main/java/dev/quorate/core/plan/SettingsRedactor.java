@@ -7,15 +7,21 @@ import java.util.regex.Pattern;
 /// a copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out.
 /// The audit record has the full file, and its SHA-256 after the step.
 final class SettingsRedactor {
+    private static final String PLAN_KEYS =
+            "(name|initial-cluster(-state)?|force-new-cluster|snapshot-count|quota-backend-bytes)";
+
     /// Matches what a plan sets: the variables in a file that is entirely ours, and a member's bootstrap keys.
     private static final Pattern PLAN_SETTING_LINE =
-            Pattern.compile("ETCD_[A-Z_]+=.*|(name|initial-cluster|initial-cluster-state|force-new-cluster):.*"
-                    + "| *\"--(name|initial-cluster(-state)?|force-new-cluster|snapshot-count)=.*");
+            Pattern.compile("ETCD_[A-Z_]+=.*|" + PLAN_KEYS + ":.*| *\"--" + PLAN_KEYS + "=.*");
 
     /// Lines that begin with a blank belong to the key above.
     private static final Pattern KEY_LINE = Pattern.compile("([^\\s#:][^:]*):.*");
 
     private SettingsRedactor() {}
+
+    static boolean showsAll(String content) {
+        return redact(content).equals(content);
+    }
 
     static String redact(String content) {
         var ours = new StringBuilder();

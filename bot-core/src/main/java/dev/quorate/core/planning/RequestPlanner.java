@@ -8,13 +8,20 @@ import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 
 /// Makes the plan that a person has requested, and runs its preflight check.
 public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk disk, Clock clock) {
+    /// The credentials are read from local files, without a call to etcd.
+    private static final Duration CREDENTIALS_DEADLINE = Duration.ofSeconds(5);
+
     /// `seen` is the observation with all that was read for the runbook.
     public record Attempt(Planned planned, ClusterState seen) {}
 
@@ -50,5 +57,17 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
             planned = cluster.inventory().podNames().addTo(plan);
         }
         return new Attempt(planned, complete);
+    }
+
+    /// Returns the plan as a script for a person. Empty for pods, and if no script can do the plan.
+    public Optional<String> writeScript(Plan plan, ClusterState seen) {
+        if (cluster.inventory().isStatefulSet()) {
+            return Optional.empty();
+        }
+        var endpoint = cluster.inventory().endpoints().getFirst();
+        var bot = cluster.etcd()
+                .readVitals(endpoint, Set.of(), CREDENTIALS_DEADLINE)
+                .credentials();
+        return Commands.script(plan, seen, bot);
     }
 }

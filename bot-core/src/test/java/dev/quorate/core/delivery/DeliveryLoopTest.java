@@ -325,7 +325,7 @@ public final class DeliveryLoopTest {
 
     private Notice preview() {
         return new Notice.PlanPreviewed(
-                Samples.card(story.run(), RunState.WAITING, "").card());
+                Samples.card(story.run(), RunState.WAITING, "").card(), "");
     }
 
     private List<String> texts() {

@@ -49,6 +49,6 @@ class PlanPlainTextTest {
                            [Service]
                            END
                     """)
-                .contains("$ ssh 10.0.1.2 sudo mv -T /var/lib/etcd2/member /var/lib/etcd2/member.quorate-1");
+                .contains("|| mv -T /var/lib/etcd2/member /var/lib/etcd2/member.quorate-1");
     }
 }

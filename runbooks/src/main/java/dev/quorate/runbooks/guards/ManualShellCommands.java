@@ -5,11 +5,10 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.UnitCommands;
-import dev.quorate.runbooks.steps.BootstrapSettings;
+import dev.quorate.core.settings.ManifestEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The shell text of [ManualProcedure]. A person first defines `DATA`, `down`, `up` and `tool` for kubeadm or for a
@@ -33,7 +32,7 @@ final class ManualShellCommands {
     private static final String POD = "\"$(pod)\"";
 
     /// Undoes `editForOneStart`.
-    static final String UNDO_MANIFEST_EDIT = "sed -i -e '/ #once$/d' -e 's/^#was//' " + POD;
+    static final String UNDO_MANIFEST_EDIT = "sed -i " + ManifestEdits.UNDO + " " + POD;
 
     private ManualShellCommands() {}
 
@@ -57,16 +56,14 @@ final class ManualShellCommands {
         var lines = new ArrayList<>(List.of("DATA=" + data));
         lines.addAll(
                 switch (kind) {
-                    case KUBEADM ->
-                        List.of("pod() { find " + Container.MANIFEST + " " + Container.PARKED
-                                + " -prune -xtype f -print -quit 2>/dev/null; }");
+                    case KUBEADM -> List.of("pod() { " + UnitCommands.FIND_MANIFEST + "; }");
                     case UNIT ->
                         concat(
                                 tls && needsTool ? List.of("CACERT=FILE", "CERT=FILE", "KEY=FILE") : List.of(),
                                 // systemd reads a drop-in only under the unit's full name.
                                 List.of("UNIT=etcd", "UNIT=${UNIT%.service}.service"));
                 });
-        lines.addAll(defineFunction(DOWN, concat(List.of(checkDataDirectory(kind)), stop(unit))));
+        lines.addAll(defineFunction(DOWN, concat(List.of(checkDataDirectory(kind)), UnitCommands.stopAndWait(unit))));
         if (later.contains(UP)) {
             lines.addAll(defineFunction(
                     UP, concat(StartLock.liftCommandsIfLocked(unit), List.of("systemctl start --no-block " + unit))));
@@ -99,13 +96,6 @@ final class ManualShellCommands {
         };
     }
 
-    /// The command that ends a pod does not wait, and fails once the pod has ended.
-    private static List<String> stop(String unit) {
-        return UnitCommands.stop(unit).stream()
-                .map(command -> command.equals(Container.END_POD) ? "while " + command + "; do sleep 1; done" : command)
-                .toList();
-    }
-
     /// kubeadm's hosts have etcdctl and etcdutl only in the pod's image.
     private static String runTool(Launch.Kind kind, boolean tls) {
         return switch (kind) {
@@ -135,22 +125,10 @@ final class ManualShellCommands {
     }
 
     static String editManifest(SortedMap<String, String> settings) {
-        return "sed -i -E -e '/^ +- --(discovery.*|" + keyPattern(settings) + ")=/d' " + sedInsertFlags(settings, "");
+        return "sed -i -E " + ManifestEdits.replace(settings) + " " + POD;
     }
 
-    /// Keeps the old lines as comments. Typed twice, it does the same as once.
     static String editForOneStart(SortedMap<String, String> settings) {
-        return "sed -i -E -e '/ #once$/d' -e 's/^ +- --(" + keyPattern(settings) + ")=/#was&/' "
-                + sedInsertFlags(settings, " #once");
-    }
-
-    private static String keyPattern(SortedMap<String, String> settings) {
-        return settings.keySet().stream().map(BootstrapSettings::toKey).collect(Collectors.joining("|"));
-    }
-
-    private static String sedInsertFlags(SortedMap<String, String> settings, String ending) {
-        return settings.entrySet().stream()
-                .map(one -> "\\n\\1--" + BootstrapSettings.toKey(one.getKey()) + "=" + one.getValue() + ending)
-                .collect(Collectors.joining("", "-e 's|^( +- )etcd$|&", "|' " + POD));
+        return "sed -i -E " + ManifestEdits.replaceForOneStart(settings) + " " + POD;
     }
 }

@@ -138,7 +138,7 @@ class PodNamesStoryTest {
     private static Stream<String> textsOf(Notice notice) {
         return switch (notice) {
             case Notice.CardShown(var card) -> textsOf(card);
-            case Notice.PlanPreviewed(var card) -> textsOf(card);
+            case Notice.PlanPreviewed(var card, _) -> textsOf(card);
             case Notice.Reported reported -> textsOf(reported.report());
             case Notice.Incident incident -> textsOf(incident.report());
             case Notice.Abridged(var whole, var brief) -> Stream.concat(textsOf(whole), Stream.of(brief));

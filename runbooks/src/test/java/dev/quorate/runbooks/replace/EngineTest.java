@@ -135,7 +135,7 @@ class EngineTest {
         try (var bot = broken(3)) {
             var text = bot.answer("dave", "preview replace member node2");
             assertThat(text)
-                    .contains("POINT OF NO RETURN", "$ etcdctl --endpoints=http://10.0.1.1:2379 member remove")
+                    .contains("POINT OF NO RETURN", "run etcdctl --endpoints=http://10.0.1.1:2379 member remove")
                     .contains("Environment=\"ETCD_INITIAL_CLUSTER_STATE=existing\"");
             assertThat(bot.journal.runs()).isEmpty();
         }

@@ -68,7 +68,7 @@ public final class Samples {
 
     public static Notice previewed() {
         return new Notice.PlanPreviewed(
-                card(new RunId("preview"), RunState.WAITING).card());
+                card(new RunId("preview"), RunState.WAITING).card(), "");
     }
 
     public static Notice changed(RunState state) {

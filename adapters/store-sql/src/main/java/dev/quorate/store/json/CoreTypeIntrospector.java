@@ -64,6 +64,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
             new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
+            new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
     /// Turns RemoveDropIn into `remove-drop-in`.

@@ -40,8 +40,9 @@ public abstract class LayoutChatRenderer<M> implements ChatRenderer<M> {
 
     @Override
     public RenderedNotice<M> renderNotice(Notice notice) {
-        if (notice instanceof Notice.PlanPreviewed(var card)) {
-            return new RenderedNotice<>(renderPreview(card), Optional.of(FullPlanLayout.toAttachment(card)));
+        if (notice instanceof Notice.PlanPreviewed preview) {
+            return new RenderedNotice<>(
+                    renderPreview(preview.card()), Optional.of(FullPlanLayout.toAttachment(preview)));
         }
         if (notice instanceof Notice.Incident incident && page.isPresent()) {
             var link = page.get().linkTo(incident);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.notice.Card;
@@ -160,11 +159,12 @@ final class DiscordCardTest {
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = card("waiting");
-        var rendered = new DiscordRenderer(Optional.empty()).renderNotice(new Notice.PlanPreviewed(card));
+        var preview = new Notice.PlanPreviewed(card, "bash <<END\nEND");
+        var rendered = new DiscordRenderer(Optional.empty()).renderNotice(preview);
         Measure.isWithinLimits(rendered.message());
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
-        assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
+        assertThat(rendered.file().orElseThrow().text()).endsWith("\nbash <<END\nEND\n");
         assertThat(read(rendered.message())).doesNotContain("mention me and type");
     }
 

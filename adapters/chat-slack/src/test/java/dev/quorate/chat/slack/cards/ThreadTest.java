@@ -48,10 +48,11 @@ final class ThreadTest {
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        var rendered = RENDERING.renderNotice(new Notice.PlanPreviewed(card));
+        var preview = new Notice.PlanPreviewed(card, "");
+        var rendered = RENDERING.renderNotice(preview);
         RenderedJson.isWithinLimits(rendered.message());
         assertThat(RenderedJson.of(rendered.message()).toString()).doesNotContain("\"actions\"");
-        assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
+        assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(preview));
         assertThat(FullPlanLayout.toAttachment(card).text())
                 .contains(
                         "install -D /dev/null /run/systemd/system.control/etcd2.service",
