@@ -26,7 +26,7 @@ public final class StartFailures {
             LogPattern.of("flag provided but not defined: -{1,2}([\\w-]{1,80})");
     public static final LogPattern BAD_VALUE_LINE = LogPattern.of(
                     "(?:error verifying|failed to verify) flags",
-                    "invalid (?:boolean )?value .{1,200} for (?:flag |-|ETCD_)",
+                    "invalid (?:boolean )?value .{1,200} for (?:flag |-|ETCD_)[\\w-]*",
                     "is not a valid flag",
                     "flag needs an argument",
                     "cannot listen on TLS for")

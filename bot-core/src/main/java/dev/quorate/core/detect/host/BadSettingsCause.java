@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -17,7 +18,9 @@ import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
@@ -99,8 +102,14 @@ public final class BadSettingsCause implements HostCause {
                         StartFailures.BAD_VALUE_LINE,
                         BAD_VALUE,
                         _ -> "it refuses one of its settings",
-                        line -> cures.editSettings(
-                                settings -> settings.correctNamedIn(line.line().text()))));
+                        line -> cures.editSettings(settings -> settings.correctNamedIn(findRefusals(line.line())))));
+    }
+
+    private static String findRefusals(LogLine line) {
+        return StartFailures.BAD_VALUE_LINE
+                .findAll(line)
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" "));
     }
 
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an

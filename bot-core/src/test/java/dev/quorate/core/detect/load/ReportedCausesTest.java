@@ -191,6 +191,7 @@ final class ReportedCausesTest {
         cannot-run-program ~ ETCD_UNSUPPORTED_ARCH ~ etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH=arm64 set
         cannot-run-program ~ ETCD_UNSUPPORTED_ARCH ~ {"level":"error","msg":"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set","arch":"riscv64"}
         cannot-run-program ~ uname -m ~ exec /usr/local/bin/etcd: exec format error
+        bad-setting ~ correct ETCD_SNAPSHOT_COUNT in ~ error verifying flags, invalid value "many" for ETCD_SNAPSHOT_COUNT: parse error.
         cannot-run-program ~ WorkingDirectory= ~ etcd2.service: Failed at step CHDIR spawning /usr/bin/etcd: No such file or directory
         cannot-run-program ~ ReadWritePaths= ~ etcd2.service: Failed at step NAMESPACE spawning /usr/bin/etcd: No such file or directory
         peer-name-unresolved ~ getent hosts -- c.corp.test ~ failed resolving host c.corp.test:2380 (lookup c.corp.test on 10.0.1.254:53: server misbehaving); retrying in 1s
