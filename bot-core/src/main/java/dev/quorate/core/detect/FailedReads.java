@@ -80,7 +80,14 @@ public record FailedReads(ClusterState seen) {
                         + " only when it answers me over SSH. Check its load, and that of my own machine."),
                 new Cure.Command("Then I can plan the repair.", BotCommand.DIAGNOSE));
         return new Finding(
-                cause.code(), cause.severity(), cause.subject(), cause.summary(), evidence, cause.meaning(), cures);
+                cause.code(),
+                cause.severity(),
+                cause.subject(),
+                cause.summary(),
+                evidence,
+                cause.meaning(),
+                cures,
+                cause.keepStopped());
     }
 
     /// Says when a cause was seen, if this observation alone does not show it.
