@@ -25,7 +25,7 @@ record EtcdctlCalls(ClusterState seen, Credentials bot) {
     /// Where etcdctl works on a host, and so where it saves a snapshot.
     static final String DIRECTORY = "/root";
 
-    private static final Pattern ENDPOINT = Pattern.compile("etcdctl --endpoints=(\\S+)");
+    private static final Pattern ENDPOINT = Pattern.compile("--endpoints=([^\\s)']+)");
     private static final String READ_VARIABLES = "while IFS= read -r line; do export \"$line\"; done; ";
 
     /// Returns the endpoints that these commands call.

@@ -63,6 +63,13 @@ final class PastedScript {
           { "${@:2}" --rev="$revision" || true; } | awk -F, -v least="$1" \\
             '{ print } /^http/ { members++; kinds += !seen[$2]++ } END { exit !(kinds == 1 && members >= least) }'
         }
+        leader() {
+          local flag
+          for flag; do
+            etcdctl "$flag" endpoint status -w fields | awk '/^"(MemberID|Leader)"/ { same += seen[$3]++ } END { exit !same }' && break
+          done
+          echo "$flag"
+        }
         # A call is repeated only if etcd has refused it for the moment. The login is in no command line.
         etcdctl() {
           local said end=$((SECONDS + limit))
@@ -214,7 +221,10 @@ final class PastedScript {
             return true;
         }
         prepareAction(step.action());
-        Commands.forAction(plan, step, endpoints.via()).forEach(line -> steps.add("run " + line));
+        for (var line : Commands.forAction(plan, step, endpoints.via())) {
+            steps.add("run "
+                    + (step.action() instanceof Action.Promote(var url) ? atLeader(line, url, endpoints) : line));
+        }
         var waits = listWaits(step.after(), endpoints);
         steps.addAll(waits);
         if (!waits.isEmpty() && step.after().lasting().isPositive()) {
@@ -228,6 +238,16 @@ final class PastedScript {
             steps.add("# The script leaves out this check.");
         }
         return true;
+    }
+
+    /// With a login, a promotion that a follower passes on to the leader times out.
+    private String atLeader(String line, Url learner, StepEndpoints endpoints) {
+        var voters = endpoints.seats().stream()
+                .filter(seat ->
+                        seat.voter() && seat.healthy() && !seat.peerUrl().equals(learner))
+                .map(seat -> "--endpoints=" + endpointOf(seat))
+                .toArray(String[]::new);
+        return "etcdctl \"$(" + command("leader", voters) + ")\"" + line.substring(line.indexOf(" member promote"));
     }
 
     private void addCopy(SettingsCopy copy, Step step, StepEndpoints endpoints) {
