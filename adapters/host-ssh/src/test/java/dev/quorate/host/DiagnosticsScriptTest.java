@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.PeerConnection;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
 import dev.quorate.host.reading.ScriptOutput;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -158,6 +160,24 @@ final class DiagnosticsScriptTest {
         assertThat(leftBehind(present, failed + served)).containsExactly(wal.toString());
         assertThat(leftBehind(present, failed + ready + failed + served)).isEmpty();
         assertThat(leftBehind(former, served)).isEmpty();
+    }
+
+    @Test
+    void a_log_beside_the_wal_dir_counts_only_if_it_is_the_newer_one() throws Exception {
+        var unread = Files.createDirectories(temporary.resolve("data/member/wal"));
+        var used = Files.createDirectory(temporary.resolve("wal"));
+        var restored = Files.createFile(unread.resolve("0-0.wal"));
+        assertThat(run("misplaced_log " + unread + " " + used)).contains(restored.toString());
+
+        var old = Files.createFile(used.resolve("1-9.wal"));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        assertThat(run("misplaced_log " + unread + " " + used)).contains(restored.toString());
+
+        Files.setLastModifiedTime(old, FileTime.from(Files.getLastModifiedTime(restored).toInstant().plusSeconds(1)));
+        assertThat(run("misplaced_log " + unread + " " + used)).doesNotContain(".wal");
+
+        var link = Files.createSymbolicLink(temporary.resolve("data/link"), used);
+        assertThat(run("misplaced_log " + link + " " + used)).doesNotContain(".wal");
     }
 
     private List<String> leftBehind(Path directory, String newestFirst) throws IOException {

@@ -249,7 +249,26 @@ public record ClusterState(
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer
     /// members could not elect a leader.
     public boolean mayBeElecting() {
-        return 2 * answered().size() > endpoints.size() && servingEndpoints().isEmpty();
+        return 2 * answered().size() > endpoints.size()
+                && servingEndpoints().isEmpty()
+                && answered().stream().noneMatch(this::listsTooFewToElect);
+    }
+
+    /// A member that has never started gives no vote, and neither does one whose port is closed.
+    private boolean listsTooFewToElect(EndpointView.Answered view) {
+        if (!(view.reading() instanceof EndpointView.NotCurrent(_, var listed))) {
+            return false;
+        }
+        var voters = listed.stream().filter(Member::voter).toList();
+        var able = voters.stream()
+                .filter(voter -> answeringAs(voter.id()).isPresent() || (voter.started() && !isRefusing(voter)))
+                .count();
+        return voters.stream().anyMatch(Member::started) && 2 * able <= voters.size();
+    }
+
+    private boolean isRefusing(Member member) {
+        return endpoints.stream()
+                .anyMatch(view -> member.isAt(view.endpoint().address()) && view.isSilent(EndpointView.Silence.REFUSED));
     }
 
     /// The endpoint that answers as this member, if any does.

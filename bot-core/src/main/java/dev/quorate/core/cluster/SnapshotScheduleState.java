@@ -11,12 +11,14 @@ import java.util.Optional;
 /// - `faults`: what is wrong now, each with its cause as a clause
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
 /// - `folder`: the absolute path of that folder
+/// - `handedOver`: a file of another tool in it. It is looked for only while a restore may be needed
 public record SnapshotScheduleState(
         Optional<OffSiteListing> offSite,
         Map<Fault, String> faults,
         long notesWritten,
         ChangeLogState changeLog,
-        Optional<String> folder) {
+        Optional<String> folder,
+        Optional<String> handedOver) {
     public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(Optional.empty(), Map.of());
 
     public SnapshotScheduleState {
@@ -25,7 +27,7 @@ public record SnapshotScheduleState(
 
     public SnapshotScheduleState(
             Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten, ChangeLogState changeLog) {
-        this(offSite, faults, notesWritten, changeLog, Optional.empty());
+        this(offSite, faults, notesWritten, changeLog, Optional.empty(), Optional.empty());
     }
 
     public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
@@ -37,7 +39,11 @@ public record SnapshotScheduleState(
     }
 
     public SnapshotScheduleState with(ChangeLogState known) {
-        return new SnapshotScheduleState(offSite, faults, notesWritten, known, folder);
+        return new SnapshotScheduleState(offSite, faults, notesWritten, known, folder, handedOver);
+    }
+
+    public SnapshotScheduleState withHandedOver(Optional<String> file) {
+        return new SnapshotScheduleState(offSite, faults, notesWritten, changeLog, folder, file);
     }
 
     /// Names the folder of the cluster's snapshots in a sentence.

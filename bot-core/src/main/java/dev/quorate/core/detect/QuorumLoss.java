@@ -353,7 +353,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         }
 
         var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
-        var restore = reach.<Cure>map(one -> RebuildSource.offer(
+        var restore = reach.map(one -> List.of(RebuildSource.offer(
                         (survivor.isEmpty() ? searchOrRestore : "Restore")
                                 + (one.usesLog()
                                         ? " from my change log, up to " + one.describe()
@@ -361,9 +361,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                                 + Utc.day(one.snapshot().at()))
                                 + ". All writes since then will be lost. The restore keeps any old etcd files"
                                 + " on the hosts as a backup.",
-                        source.restoreCommand(one)))
-                .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
-                        + searchOrRestore + " one of your own backups. " + OwnBackup.describeHandOver(seen)));
+                        source.restoreCommand(one))))
+                .orElseGet(() -> OwnBackup.adviseRestore(
+                        "I have no snapshot of this cluster. Do not delete anything. " + searchOrRestore
+                                + " one of your own backups.",
+                        seen));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -372,7 +374,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         return new SetAsideData(seen)
                 .adviseIfAhead(
                         best,
-                        Stream.of(salvage, Stream.of(restore), reach.flatMap(this::offerNewestData).stream())
+                        Stream.of(salvage, restore.stream(), reach.flatMap(this::offerNewestData).stream())
                                 .flatMap(cures -> cures)
                                 .toList());
     }
@@ -390,13 +392,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.
     private List<Cure> adviseRestoreAgain(Optional<RestoreReach> reach) {
-        var again = new Cure.ByHand("Let me restore the same snapshot on all hosts. I keep their present files as a"
-                + " backup. " + OwnBackup.describeHandOver(seen));
+        var again = OwnBackup.adviseRestore(
+                "Let me restore the same snapshot on all hosts. I keep their present files as a backup.", seen);
         var own = reach.map(one -> new Cure.Command(
                 "Or restore my own backup instead, which goes up to " + one.describe() + ".",
                 new RebuildSource(seen).restoreCommand(one),
                 Cure.Turn.INSTEAD));
-        return Stream.<Cure>concat(Stream.of(again), own.stream()).toList();
+        return Stream.<Cure>concat(again.stream(), own.stream()).toList();
     }
 
     private Optional<Cure> offerNewestData(RestoreReach advised) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.CommandForm;
@@ -155,7 +156,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
-            return OpenRuns.addTo(revisionTracker.addHistoryAndSave(scheduled, cluster), recorder);
+            return OpenRuns.addTo(addHandedOver(revisionTracker.addHistoryAndSave(scheduled, cluster)), recorder);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);
@@ -372,6 +373,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
             }
         }
         return clusters;
+    }
+
+    private ClusterState addHandedOver(ClusterState seen) {
+        var needsNoRestore = seen.health() instanceof ClusterHealth.Clear
+                && seen.lineage().continuity().openBreak().isEmpty();
+        return needsNoRestore ? seen : seen.with(seen.schedule().withHandedOver(snapshots.findHandedOver(seen.name())));
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.

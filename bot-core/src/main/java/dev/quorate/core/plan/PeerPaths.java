@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,20 +81,30 @@ public final class PeerPaths {
         var peers = new LinkedHashMap<Url, Peer>();
         starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), toPeer(start.peerUrl(), start.host(), seen)));
         var started = List.copyOf(peers.values());
-        if (seen.health() instanceof ClusterHealth.Clear health) {
-            health.healthyVoters().stream()
-                    .map(voter -> Optional.ofNullable(moving.get(voter.id()))
-                            .map(url -> new Member(voter.id(), voter.name(), List.of(url), voter.clientUrls(), false))
-                            .orElse(voter))
-                    .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
-                    .forEach(voter -> peers.put(voter.peerUrls().getFirst(), toPeer(voter, seen)));
-        }
+        findPartners(starts, seen).stream()
+                .map(voter -> Optional.ofNullable(moving.get(voter.id()))
+                        .map(url -> new Member(voter.id(), voter.name(), List.of(url), voter.clientUrls(), false))
+                        .orElse(voter))
+                .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
+                .forEach(voter -> peers.put(voter.peerUrls().getFirst(), toPeer(voter, seen)));
         var all = List.copyOf(peers.values());
         return new PeerPaths(started.stream()
                 .flatMap(one -> all.subList(all.indexOf(one) + 1, all.size()).stream()
                         .map(other ->
                                 new Link(one, other, newcomers.contains(one.url()) || newcomers.contains(other.url()))))
                 .toList());
+    }
+
+    /// Without a quorum, only a member that was added joins the voters that run now.
+    private static List<Member> findPartners(List<Need.Startable> starts, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            return health.healthyVoters();
+        }
+        var isJoin = starts.stream()
+                .allMatch(start -> UnstartedMember.at(start.host(), seen).isPresent());
+        return seen.lastMemberList().stream()
+                .filter(member -> isJoin && member.voter() && seen.answeringAs(member.id()).isPresent())
+                .toList();
     }
 
     private static Peer toPeer(Member voter, ClusterState seen) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Readiness.Obstacle;
 import java.util.ArrayList;
@@ -40,7 +41,10 @@ public final class Trial {
                 .distinct()
                 .toList();
         starts = needsOfType(Need.Startable.class).toList();
-        var newcomers = needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl);
+        var added = starts.stream()
+                .filter(start -> UnstartedMember.at(start.host(), seen).isPresent())
+                .map(Need.Startable::peerUrl);
+        var newcomers = Stream.concat(needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl), added);
         var moving = new HashMap<MemberId, Url>();
         plan.actions(Action.UpdatePeerUrl.class).forEach(update -> moving.put(update.member(), update.peerUrl()));
         // Nothing in a pod could try a connection.

@@ -43,6 +43,11 @@ public interface SnapshotFolder {
     /// Makes a snapshot of a file that another tool made. Returns false if the folder has no such file.
     boolean importFile(String fileName, Instant now) throws IOException;
 
+    /// The name of the newest file that somebody has put here, and that is no snapshot of the bot's yet.
+    default Optional<String> findHandedOver() throws IOException {
+        return Optional.empty();
+    }
+
     /// Empty if there is none, or if it cannot be read.
     Set<String> readStateFile(StateFile stateFile);
 

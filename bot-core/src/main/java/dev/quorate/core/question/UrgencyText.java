@@ -14,6 +14,7 @@ import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -104,6 +105,11 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
             return "";
         }
         var unusable = unusableHosts(clear);
+        if (!unusable.isEmpty()
+                && seen.lineage().stops().keySet().containsAll(unusable)
+                && !anyFault(finding -> !finding.code().equals(StoppedUnitCause.START_LOCKED))) {
+            return "The stop is planned.";
+        }
         var left = new Quorum(
                 clear.voters().size(),
                 clear.voters().size() - unusableVoters(clear).size());

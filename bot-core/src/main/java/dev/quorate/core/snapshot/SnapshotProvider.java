@@ -24,6 +24,11 @@ public interface SnapshotProvider {
         return SnapshotScheduleState.UNKNOWN;
     }
 
+    /// The name of a file that somebody has copied into the cluster's folder, for `obtain`.
+    default Optional<String> findHandedOver(ClusterName cluster) {
+        return Optional.empty();
+    }
+
     /// Reads the change log, which may take long. The message of an IOException is a clause for people.
     default ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
         throw new IOException("I keep no change log of " + cluster);

@@ -254,6 +254,19 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
+    public Optional<String> findHandedOver(ClusterName cluster) {
+        try {
+            return Objects.requireNonNull(clusters.get(cluster))
+                    .known()
+                    .ports()
+                    .folder()
+                    .findHandedOver();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
         var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
         return changeLog.isPresent()

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.detect.loss.OwnBackup;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.LatestRestoreGuard;
@@ -145,9 +144,10 @@ public final class RestoreCluster extends BuiltInRunbook {
                 RefusalCode.SNAPSHOT_UNUSABLE,
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
-                        ? "I have no snapshots of it at all. First ask `diagnose`, because a member may still have"
-                                + " its data. I can also restore a file of `etcdctl snapshot save`. "
-                                + OwnBackup.describeHandOver(seen)
+                        ? "I have no snapshots of it at all. If you made one with `etcdctl`, copy it into "
+                                + seen.schedule().describeFolder(seen.name())
+                                + ", and ask again with its name. But first ask `diagnose`: a member may still have"
+                                + " its data."
                         : "The newest are " + String.join(", ", known) + ". Ask again with one of these names.");
     }
 }

@@ -57,7 +57,10 @@ class GrowRefusalsTest {
     private static Stream<Refused> who() {
         return Stream.of(
                 Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "10.0.1.2 is already a member"),
-                add("one that was added and never started", spare().unstarted(4), "added, but has never started"),
+                add(
+                        "one that was added and never started, on an unknown host",
+                        spare().unstarted(4).withoutHost(4),
+                        "added, but has never started"),
                 Refused.no(
                         "a name that is taken",
                         ADD,

@@ -23,7 +23,7 @@ sealed interface Instruction {
     /// `minor` is as in `3.5`.
     record Install(int host, String minor) implements Instruction {}
 
-    String HAND_OVER = "Then ask `restore cluster from NAME`";
+    String HAND_OVER = "Copy the snapshot's file into";
 
     String ONE_AT_A_TIME = "turn on one host at a time";
 

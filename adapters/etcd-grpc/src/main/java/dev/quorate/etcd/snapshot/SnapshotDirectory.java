@@ -208,6 +208,14 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
+    public Optional<String> findHandedOver() throws IOException {
+        return listFiles(SnapshotDirectory::isValidName).stream()
+                .filter(file -> Files.isRegularFile(file) && !Files.exists(SnapshotMetadataFile.pathFor(file)))
+                .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                .map(file -> file.getFileName().toString());
+    }
+
+    @Override
     public Set<String> readStateFile(StateFile stateFile) {
         try {
             return Set.copyOf(Files.readAllLines(directory.resolve(stateFile.fileName())));

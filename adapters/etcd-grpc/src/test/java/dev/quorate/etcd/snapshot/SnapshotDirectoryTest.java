@@ -49,6 +49,17 @@ final class SnapshotDirectoryTest {
     }
 
     @Test
+    void a_file_that_somebody_has_copied_here_is_found_among_the_bots_own() throws Exception {
+        keep("kept.db", snapshot(), NOON).orElseThrow();
+        Files.createDirectory(directory.resolve("changes"));
+        Files.writeString(directory.resolve(".told"), "");
+        assertThat(snapshotDirectory.findHandedOver()).isEmpty();
+
+        Files.write(directory.resolve("backup.db"), snapshot());
+        assertThat(snapshotDirectory.findHandedOver()).contains("backup.db");
+    }
+
+    @Test
     void what_was_kept_is_found_with_everything_we_know_of_it() throws Exception {
         var kept = keep("kept.db", snapshot(), NOON).orElseThrow();
         assertThat(snapshotDirectory.snapshots()).contains(kept);

@@ -31,7 +31,8 @@ public final class UnfinishedRestoreCause implements HostCause {
     public Optional<Finding> detect(ObservedHost host) {
         var at = host.address();
         var isForeign = host.seen().holdsForeignRestore(at);
-        var cannotVote = host.findDataDefect().equals(Optional.of(StartSafety.Defect.EMPTY));
+        var cannotVote = host.findDataDefect().equals(Optional.of(StartSafety.Defect.EMPTY))
+                && !ForeignDataCause.hasDataOfAnotherCluster(host);
         if (!host.isMember() || !host.seen().holdsUnusedRestore(at) || !(isForeign || cannotVote)) {
             return Optional.empty();
         }

@@ -43,7 +43,7 @@ public final class WrongOwnerCause implements HostCause {
         if (user.equals("root") || user.chars().allMatch(Character::isDigit)) {
             return Optional.empty();
         }
-        if (isLeftToPlan(host)) {
+        if (isLeftToPlan(host) || host.lookups().hasUser().equals(Optional.of(false))) {
             return Optional.empty();
         }
         return host.data().flatMap(data -> {

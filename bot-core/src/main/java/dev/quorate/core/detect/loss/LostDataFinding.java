@@ -189,7 +189,7 @@ record LostDataFinding(Copies copies, Sighting then) {
         }
         return Optional.of(new Cure.Choice(
                 "Do you have a backup of your own with the missing data?",
-                List.of(new Cure.ByHand(OwnBackup.describeHandOver(seen()))),
+                OwnBackup.adviseRestore("", seen()),
                 List.of(new Cure.Command(
                         "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
     }
