@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.members.UnstartedMemberDetector;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Refusal;
@@ -104,8 +105,8 @@ class JoinAddedMemberTest {
         });
 
         assertThat(start(2, scene).planned()).isInstanceOf(Refusal.class);
-        assertThat(Findings.detect(scene.state()).stream().flatMap(finding -> finding.commands().stream()))
-                .doesNotContain("start member 10.0.1.2");
+        assertThat(new UnstartedMemberDetector().in(scene.state()).getFirst().commands())
+                .containsExactly("recover cluster from 10.0.1.1");
     }
 
     @Test
