@@ -14,6 +14,8 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
         EMPTY,
         /// An earlier member's, and the cluster has all of it.
         OBSOLETE,
+        /// A cluster of one that such a start has founded, and to which clients have written. It still serves.
+        STRAY,
         /// Data that may be needed, or that was not read.
         OTHER
     }
@@ -21,32 +23,43 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
     /// Works without a quorum too. A list in which nobody has started is that of a new cluster, and says nothing about
     /// the past.
     public static Optional<UnstartedMember> at(Address host, ClusterState seen) {
-        var listed = withoutEmptyClusterOn(host, seen).lastMemberList();
+        var listed = withoutStrayOn(host, seen).lastMemberList();
         var here = listed.stream().filter(member -> member.isAt(host)).toList();
         return here.size() == 1 && !here.getFirst().started() && listed.stream().anyMatch(Member::started)
                 ? Optional.of(new UnstartedMember(seen, host, here.getFirst()))
                 : Optional.empty();
     }
 
-    /// Returns the observation without the answer of an empty cluster that etcd has founded on the member's host.
+    /// Returns the observation without the answer of a cluster of one that etcd has founded on the member's host.
     public ClusterState rest() {
-        return withoutEmptyClusterOn(host, seen);
+        return withoutStrayOn(host, seen);
     }
 
-    private static ClusterState withoutEmptyClusterOn(Address host, ClusterState seen) {
+    private static ClusterState withoutStrayOn(Address host, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Blind)) {
+            return seen;
+        }
         var views = new ArrayList<>(seen.endpoints());
-        views.replaceAll(view -> view.endpoint().address().equals(host) && isEmptyAndAlone(view)
+        views.replaceAll(view -> view.endpoint().address().equals(host) && isStray(view, seen)
                 ? new EndpointView.Silent(
-                        view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs an empty cluster")
+                        view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs a cluster of its own")
                 : view);
-        return seen.health() instanceof ClusterHealth.Blind ? seen.with(views) : seen;
+        return seen.with(views);
     }
 
-    private static boolean isEmptyAndAlone(EndpointView view) {
-        return view instanceof EndpointView.Answered answered
-                && answered.reading() instanceof EndpointView.Current(var revision, var members, _)
-                && revision == 1
-                && members.size() == 1;
+    /// If the bot has never seen the cluster, a side with a higher revision may be the real one.
+    private static boolean isStray(EndpointView view, ClusterState seen) {
+        if (!(view instanceof EndpointView.Answered own)
+                || !(own.reading() instanceof EndpointView.Current(var revision, var members, _))
+                || members.size() != 1
+                || seen.lineage().knows(own.status().clusterId())) {
+            return false;
+        }
+        return seen.answered().stream()
+                .filter(other -> !other.equals(own))
+                .map(EndpointView.Answered::status)
+                .allMatch(other -> !other.clusterId().equals(own.status().clusterId())
+                        && (seen.lineage().knows(other.clusterId()) || other.revision() >= revision));
     }
 
     /// Whether a plan may move aside what the host has, and start the member.
@@ -71,6 +84,9 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
         }
         if (isEmpty) {
             return Data.EMPTY;
+        }
+        if (seen.isServingAt(host) && !rest().isServingAt(host)) {
+            return Data.STRAY;
         }
         return isCovered(data.wal().get()) ? Data.OBSOLETE : Data.OTHER;
     }

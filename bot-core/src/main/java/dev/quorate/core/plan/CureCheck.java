@@ -4,11 +4,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.UnstartedMember;
+import java.util.Optional;
 import java.util.Set;
 
 /// A check of the plans that repair a host and start its member from the data that it has.
@@ -100,7 +102,8 @@ public sealed interface CureCheck extends Check {
     }
 
     /// The member that was added at this host has still not joined, so nothing that the host has is needed.
-    record NeverJoined(Address host, MemberId member) implements CureCheck {
+    /// `givenUp` is the cluster of one whose writes the card has declared lost.
+    record NeverJoined(Address host, MemberId member, Optional<ClusterId> givenUp) implements CureCheck {
         @Override
         public String words() {
             return "the member on " + host + " has never joined, and its host has no data that the cluster needs";
@@ -118,7 +121,9 @@ public sealed interface CureCheck extends Check {
             if (unstarted.isEmpty()) {
                 return Verdict.not("no member list has the member on " + host + " as unstarted any more");
             }
-            return unstarted.get().data() == UnstartedMember.Data.OTHER
+            var isGivenUp = givenUp.isPresent() && givenUp.equals(seen.host(host).flatMap(Lineage::logOn));
+            var data = unstarted.get().data();
+            return !isGivenUp && (data == UnstartedMember.Data.OTHER || data == UnstartedMember.Data.STRAY)
                     ? Verdict.not(host + " has data now that the cluster may need")
                     : Verdict.holds("the member on " + host + " has never joined");
         }

@@ -263,7 +263,7 @@ public final class StateDrift {
     /// Returns the member that somebody else has added, and that this plan joins.
     private static Optional<MemberId> findJoinedMember(Plan plan) {
         return plan.steps().stream()
-                .flatMap(step -> step.before() instanceof CureCheck.NeverJoined(_, var member)
+                .flatMap(step -> step.before() instanceof CureCheck.NeverJoined(_, var member, _)
                         ? Stream.of(member)
                         : Stream.empty())
                 .findFirst();

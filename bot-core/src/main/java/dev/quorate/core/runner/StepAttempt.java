@@ -201,9 +201,18 @@ record StepAttempt(Plan plan, Mark mark) {
         return effects().host().isPresent()
                 && !(hasServed && removesMemberOrData())
                 && !(seen.health() instanceof ClusterHealth.Clear)
-                && Objects.equals(
-                        seen.fingerprint().facts().get("cluster"),
-                        plan.fingerprint().facts().get("cluster"));
+                && (isSplitWithoutQuorumOver(seen)
+                        || Objects.equals(
+                                plan.fingerprint().facts().get("cluster"),
+                                seen.fingerprint().facts().get("cluster")));
+    }
+
+    /// The stop of a stray newcomer leaves the real cluster, which has no quorum until that host joins.
+    private boolean isSplitWithoutQuorumOver(ClusterState seen) {
+        return plan.fingerprint().isSplit()
+                && plan.risk() != Risk.DISASTER
+                && !plan.start().quorum().holds()
+                && seen.health() instanceof ClusterHealth.NoQuorum;
     }
 
     /// Whether the step stops a member or moves its data away.

@@ -28,7 +28,9 @@ class HalfDoneRestoreTest {
 
     @Test
     void a_restore_without_wal_dir_is_named_with_both_logs() {
-        var finding = withWalDir(BrokenHost.ofThree(), OLD, RESTORED).finding("restore-left-old-wal");
+        var finding = withWalDir(BrokenHost.ofThree(), OLD, RESTORED)
+                .where(one -> one.dataOwner = Optional.of("root"))
+                .finding("restore-left-old-wal");
 
         assertThat(BrokenHost.evidence(finding).getFirst()).contains("/var/lib/etcd2/member/wal", "/wal/etcd");
         assertThat(finding.commands()).containsExactly("replace member 10.0.1.2");

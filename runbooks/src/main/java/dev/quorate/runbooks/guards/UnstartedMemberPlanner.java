@@ -179,7 +179,7 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
         if (unstarted().seen().health() instanceof ClusterHealth.Clear) {
             steps.add(now.snapshotStep());
         }
-        steps.addAll(joining.joinAsAdded(member()));
+        steps.addAll(joining.joinAsAdded(unstarted()));
         var healthy = now.health().healthyVoters().size() + 1;
         steps.add(VerifySteps.votersHealthy(ask, healthy, 120));
         steps.addAll(joining.cleanUpAfterSettling());
@@ -194,8 +194,16 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
     private Remarks remarks(PlanContext now, List<Step> steps) {
         var host = unstarted().host();
         var remarks = new Remarks.Builder();
-        remarks.add(host + " is in the member list, but has never joined. It gets its data from the others, so nothing"
-                + " is lost." + (hasQuorum() ? "" : " The quorum returns as soon as it has started."));
+        if (unstarted().data() == UnstartedMember.Data.STRAY) {
+            remarks.add(Remark.aboutHost(
+                    host.value(),
+                    Remark.Kind.LOSES_WRITES,
+                    "Writes that only " + host + " has will be missing from the cluster. Clients have written them to"
+                            + " the cluster of one that runs there. This plan moves that data aside, and does not"
+                            + " delete it."));
+        }
+        remarks.add(host + " is in the member list, but has never joined. It gets its data from the others."
+                + (hasQuorum() ? "" : " The quorum returns as soon as it has started."));
         var stops = steps.stream().filter(step -> step.effects().stops()).count();
         if (!hasQuorum() && stops > 1) {
             remarks.add(

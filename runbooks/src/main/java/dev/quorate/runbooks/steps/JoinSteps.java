@@ -2,8 +2,9 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The steps that make a host a member: from a stopped etcd without data to a voter whose next restart needs nothing of
@@ -77,13 +79,18 @@ public record JoinSteps(
 
     /// Like `joinAsNewHost`, for a member that somebody else has added. A voter counts from its start, so its new data
     /// is never taken away again.
-    public List<Step> joinAsAdded(Member added) {
-        var neverJoined = new CureCheck.NeverJoined(address(), added.id());
+    public List<Step> joinAsAdded(UnstartedMember unstarted) {
+        var added = unstarted.member();
+        var givenUp = unstarted.data() == UnstartedMember.Data.STRAY
+                ? Lineage.logOn(place.host())
+                : Optional.<ClusterId>empty();
+        var neverJoined = new CureCheck.NeverJoined(address(), added.id(), givenUp);
         var steps = new ArrayList<>(List.of(
                 HostSteps.holdStopped(place.asHost().orElseThrow(), Risk.CHANGING, neverJoined),
                 VerifySteps.waitUntil(
                         address().value(), "Verify that " + address() + " has no data that is needed", neverJoined, 20),
-                start.moveDataAside(suffix).forGood()));
+                HostSteps.moveDataAside(place, suffix, givenUp.isPresent() ? Risk.DESTRUCTIVE : Risk.CHANGING)
+                        .forGood()));
         steps.addAll(start.makeStartable());
         steps.addAll(start.prepare());
         var first = startStep(Risk.CHANGING);

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Trial;
 import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -135,6 +136,26 @@ class JoinAddedMemberTest {
             bot.runs("start member 10.0.1.2");
             bot.awaitsAfter(told, RunState.DONE);
             assertThat(bot.cluster.members()).hasSize(2).allMatch(Member::started);
+        }
+    }
+
+    @Test
+    void a_newcomer_that_serves_a_cluster_of_its_own_joins_and_its_card_announces_the_loss() throws Exception {
+        try (var bot = new TestBot(new SimulatedCluster.Size(1, 0, 1), "3.5.16")) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            assertThat(bot.answer("alice", "health")).contains("1 of 1");
+            new SimulatedAdministrator(bot.cluster, bot.clock).addMember(2, false);
+            var real = machines.disks().get("10.0.1.1 member");
+            machines.foundAlone(2, 500);
+
+            assertThat(bot.answer("alice", "diagnose"))
+                    .contains("start member 10.0.1.2")
+                    .doesNotContain("stop member 10.0.1.1");
+            var plan = bot.card("alice", "start member 10.0.1.2 because it strays").request().plan();
+            assertThat(plan.typedRemarks().has(Remark.Kind.LOSES_WRITES)).isTrue();
+            bot.approve(plan.digest().brief());
+            bot.awaits(RunState.DONE);
+            assertThat(machines.served()).singleElement().isEqualTo(real);
         }
     }
 

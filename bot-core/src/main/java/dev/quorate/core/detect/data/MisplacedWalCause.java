@@ -47,7 +47,7 @@ public final class MisplacedWalCause implements HostCause {
     }
 
     /// Whether the database on this host is a restored one, and the log that etcd reads is from before.
-    static boolean hasOldWal(ObservedHost host) {
+    public static boolean hasOldWal(ObservedHost host) {
         return hasMisplacedWal(host)
                 && host.unit()
                         .flatMap(HostView.UnitFacts::walDirectory)

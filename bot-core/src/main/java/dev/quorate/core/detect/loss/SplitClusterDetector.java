@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.StrayHosts;
+import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,6 +21,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,12 +56,28 @@ public final class SplitClusterDetector implements Detector {
             return List.of();
         }
         return SplitBrain.detect(seen)
-                .map(split -> Stray.in(seen)
-                        .map(stray -> loneMemberFinding(stray, split, seen))
+                .map(split -> detectAddedMember(split, seen)
+                        .or(() -> Stray.in(seen).map(stray -> loneMemberFinding(stray, split, seen)))
                         .or(() -> StrayHosts.in(seen).map(stray -> strayHostsFinding(stray, split, seen)))
                         .orElseGet(() -> splitFinding(split, seen)))
                 .stream()
                 .toList();
+    }
+
+    /// The cluster that lists it may have lost its quorum by that, and is the real one all the same.
+    private static Optional<Finding> detectAddedMember(SplitBrain split, ClusterState seen) {
+        return seen.addresses().stream()
+                .filter(seen::isServingAt)
+                .flatMap(host -> JoinAdvice.at(host, seen).stream())
+                .findFirst()
+                .map(join -> {
+                    var at = join.unstarted().host();
+                    return LONE_MEMBER
+                            .on(at, at + " was added as a member, but has founded a cluster of its own instead.")
+                            .shownBy(describeSides(split, seen))
+                            .meaning("Clients of " + at + " do not see the cluster's data.")
+                            .curedBy(join.cure());
+                });
     }
 
     private static Finding loneMemberFinding(Stray stray, SplitBrain split, ClusterState seen) {

@@ -29,10 +29,14 @@ public record JoinAdvice(UnstartedMember unstarted) {
 
     public Cure.Command cure() {
         var host = unstarted.host();
-        var aside = unstarted.data() == UnstartedMember.Data.NONE ? "" : " I move the old files aside first.";
+        var loss = switch (unstarted.data()) {
+            case NONE -> "This loses no data.";
+            case EMPTY, OBSOLETE -> "I move the old files aside first. This loses no data.";
+            case STRAY, OTHER -> "I move its data aside first. What clients wrote there will not be in the cluster.";
+        };
         return new Cure.Command(
                 "Let " + host + " join. I start etcd there once with the right member list, so you need not edit its"
-                        + " settings." + aside + " This loses no data.",
+                        + " settings. " + loss,
                 BotCommand.start(host));
     }
 
@@ -51,9 +55,9 @@ public record JoinAdvice(UnstartedMember unstarted) {
             return Optional.empty();
         }
         return Optional.of(
-                unstarted.data() == UnstartedMember.Data.EMPTY
-                        ? "etcd has founded an empty cluster of its own there."
-                        : "Its data directory still has the data of an earlier member.");
+                unstarted.data() == UnstartedMember.Data.OBSOLETE
+                        ? "Its data directory still has the data of an earlier member."
+                        : "etcd has founded a cluster of its own there.");
     }
 
     private List<String> describeSettings(ObservedHost host) {
