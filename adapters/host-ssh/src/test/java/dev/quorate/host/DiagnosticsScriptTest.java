@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.PeerConnection;
-import dev.quorate.core.incident.Service;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
 import dev.quorate.host.reading.ScriptOutput;
@@ -173,7 +172,9 @@ final class DiagnosticsScriptTest {
         Files.setLastModifiedTime(old, FileTime.fromMillis(0));
         assertThat(run("misplaced_log " + unread + " " + used)).contains(restored.toString());
 
-        Files.setLastModifiedTime(old, FileTime.from(Files.getLastModifiedTime(restored).toInstant().plusSeconds(1)));
+        Files.setLastModifiedTime(
+                old,
+                FileTime.from(Files.getLastModifiedTime(restored).toInstant().plusSeconds(1)));
         assertThat(run("misplaced_log " + unread + " " + used)).doesNotContain(".wal");
 
         var link = Files.createSymbolicLink(temporary.resolve("data/link"), used);

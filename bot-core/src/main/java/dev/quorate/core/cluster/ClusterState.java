@@ -268,7 +268,8 @@ public record ClusterState(
 
     private boolean isRefusing(Member member) {
         return endpoints.stream()
-                .anyMatch(view -> member.isAt(view.endpoint().address()) && view.isSilent(EndpointView.Silence.REFUSED));
+                .anyMatch(
+                        view -> member.isAt(view.endpoint().address()) && view.isSilent(EndpointView.Silence.REFUSED));
     }
 
     /// The endpoint that answers as this member, if any does.
@@ -337,7 +338,8 @@ public record ClusterState(
             return false;
         }
         var hasRival = addresses().stream()
-                .filter(other -> clusterIdOn(other).filter(theirs -> !theirs.equals(id)).isPresent())
+                .filter(other ->
+                        clusterIdOn(other).filter(theirs -> !theirs.equals(id)).isPresent())
                 .anyMatch(other -> !holdsUnusedRestore(other) && !seemsRetired(other));
         return (hasRival || !lineage.accepts(id)) && health() instanceof ClusterHealth.NoQuorum;
     }

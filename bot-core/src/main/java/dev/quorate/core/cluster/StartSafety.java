@@ -180,13 +180,16 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return refuseStart(
                     "The data on " + host() + " belongs to member " + wal.member()
                             + ", which is not in the member list.",
-                    Remedy.diagnose(host()).withCaution("A removed member cannot return.").keepingStopped(host()));
+                    Remedy.diagnose(host())
+                            .withCaution("A removed member cannot return.")
+                            .keepingStopped(host()));
         }
         return new ElectionSafety(seen, start, wal.cluster())
                 .findDuplicateMember(wal)
                 .flatMap(other -> refuseStart(
                         host() + " and " + other + " both hold the data of member " + wal.member() + ".",
-                        Remedy.byHand("One of them has the wrong disk or a copy.").keepingStopped(host())));
+                        Remedy.byHand("One of them has the wrong disk or a copy.")
+                                .keepingStopped(host())));
     }
 
     private Optional<StartVerdict> checkWalReadable(DataDirectory data) {
@@ -280,8 +283,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     static Optional<StartVerdict> adviseRecovery(Address source, Address stopped, String why) {
-        return refuseStart(
-                why, Remedy.ofCommand(BotCommand.recover(source)).keepingStopped(stopped));
+        return refuseStart(why, Remedy.ofCommand(BotCommand.recover(source)).keepingStopped(stopped));
     }
 
     static Optional<StartVerdict> refuseStart(String why, Remedy remedy) {

@@ -113,7 +113,9 @@ public final class BlockingFindings {
 
     /// Whether etcd has failed on the data of this host, or certainly would.
     public static boolean hasUnusableData(Address host, ClusterState seen) {
-        return ObservedHost.at(host, seen).filter(DamagedDataCause::barsRecovery).isPresent();
+        return ObservedHost.at(host, seen)
+                .filter(DamagedDataCause::barsRecovery)
+                .isPresent();
     }
 
     /// Whether etcd cannot run on this host beside a peer whose log has another history, or has removed it. No joint

@@ -121,7 +121,8 @@ public sealed interface CureCheck extends Check {
             if (unstarted.isEmpty()) {
                 return Verdict.not("no member list has the member on " + host + " as unstarted any more");
             }
-            var isGivenUp = givenUp.isPresent() && givenUp.equals(seen.host(host).flatMap(Lineage::logOn));
+            var isGivenUp =
+                    givenUp.isPresent() && givenUp.equals(seen.host(host).flatMap(Lineage::logOn));
             var data = unstarted.get().data();
             return !isGivenUp && (data == UnstartedMember.Data.OTHER || data == UnstartedMember.Data.STRAY)
                     ? Verdict.not(host + " has data now that the cluster may need")

@@ -103,7 +103,9 @@ public final class PeerPaths {
         var isJoin = starts.stream()
                 .allMatch(start -> UnstartedMember.at(start.host(), seen).isPresent());
         return seen.lastMemberList().stream()
-                .filter(member -> isJoin && member.voter() && seen.answeringAs(member.id()).isPresent())
+                .filter(member -> isJoin
+                        && member.voter()
+                        && seen.answeringAs(member.id()).isPresent())
                 .toList();
     }
 

@@ -78,7 +78,8 @@ final class SnapshotIndex {
 
     SnapshotScheduleState scheduleState() {
         var folder = Optional.of(ports.folder().path().toAbsolutePath().toString());
-        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get(), changeLog, folder, Optional.empty());
+        return new SnapshotScheduleState(
+                offSite, new HashMap<>(faults), notesWritten.get(), changeLog, folder, Optional.empty());
     }
 
     void publish(ChangeLogState state) {

@@ -20,10 +20,20 @@ class HalfDoneRestoreTest {
 
     private static BrokenHost withWalDir(BrokenHost host, String... logs) {
         var files = Stream.of(logs).map(path -> new SizedFile(path, 64_000_000)).toList();
-        return host.logs(BrokenHost.STARTING, BrokenHost.fatal("failed to open WAL", "wal: file not found"), BrokenHost.EXITED)
+        return host.logs(
+                        BrokenHost.STARTING,
+                        BrokenHost.fatal("failed to open WAL", "wal: file not found"),
+                        BrokenHost.EXITED)
                 .where(one -> one.environment.put("ETCD_WAL_DIR", "/wal/etcd"))
                 .examined(exam -> new HostExam(
-                        exam.log(), Map.of(), List.of(), files, Optional.empty(), Optional.empty(), List.of(), List.of()));
+                        exam.log(),
+                        Map.of(),
+                        List.of(),
+                        files,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()));
     }
 
     @Test
@@ -59,7 +69,8 @@ class HalfDoneRestoreTest {
 
         assertThat(Findings.detect(seen.with(folder)).getFirst().cures())
                 .singleElement()
-                .satisfies(cure -> assertThat(cure.words()).contains("/store/prod/").doesNotContain("etcdutl"));
+                .satisfies(cure ->
+                        assertThat(cure.words()).contains("/store/prod/").doesNotContain("etcdutl"));
         assertThat(Findings.detect(seen.with(folder.withHandedOver(Optional.of("backup.db"))))
                         .getFirst()
                         .commands())

@@ -676,7 +676,12 @@ class CheckTest {
                         host(host -> host.holds(90, 99, Shared.NO)),
                         "never",
                         "revision 90"),
-                row("it has started", new CureCheck.NeverJoined(HOST, Scene.id(2), Optional.empty()), Scene.of(3), "not", "unstarted"),
+                row(
+                        "it has started",
+                        new CureCheck.NeverJoined(HOST, Scene.id(2), Optional.empty()),
+                        Scene.of(3),
+                        "not",
+                        "unstarted"),
                 unread(new CertificateCheck.OldInPlace(HOST, "")),
                 unread(new CertificateCheck.NewFiles(HOST, false)),
                 unread(new CertificateCheck.NewFilesFit(HOST, "")),

@@ -55,10 +55,10 @@ public final class FixOwner extends BuiltInRunbook {
         var data = host.place().dataDirectory();
         var steps = new ArrayList<>(List.of(host.holdStoppedStep()));
         steps.addAll(HostSteps.changeOwnerIfWrong(host.place(), Risk.CHANGING));
-        var remarks = new ArrayList<>(
-                List.of("Files in " + data + " belong to " + String.join(" and ", host.place().wrongDataOwners())
-                        + ", but etcd runs as the user " + user + ". This plan makes that user their owner."
-                        + " `abort` does not change the owner back."));
+        var remarks = new ArrayList<>(List.of("Files in " + data + " belong to "
+                + String.join(" and ", host.place().wrongDataOwners())
+                + ", but etcd runs as the user " + user + ". This plan makes that user their owner."
+                + " `abort` does not change the owner back."));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());
             remarks.add("This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead());

@@ -42,11 +42,12 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
                 .flatMap(host -> JoinAdvice.at(host.address(), seen).stream())
                 .filter(advice -> isNamed(advice.unstarted(), target.word()))
                 .findFirst()
-                .map(advice -> PlanPipeline.planAndReview(seen, observed -> JoinAdvice.at(
-                                advice.unstarted().host(), observed)
-                        .map(again -> new UnstartedMemberPlanner(ask, again))
-                        .orElseThrow()
-                        .plan()));
+                .map(advice -> PlanPipeline.planAndReview(
+                        seen,
+                        observed -> JoinAdvice.at(advice.unstarted().host(), observed)
+                                .map(again -> new UnstartedMemberPlanner(ask, again))
+                                .orElseThrow()
+                                .plan()));
     }
 
     private static boolean isNamed(UnstartedMember unstarted, String word) {

@@ -40,14 +40,21 @@ class JoinAddedMemberTest {
     private static Scene addedWithoutQuorum(int before, int... silent) {
         var listed = IntStream.rangeClosed(1, before + 1)
                 .mapToObj(number -> new Member(
-                        Scene.id(number), number > before ? "" : "node" + number, List.of(Scene.peer(number)), List.of(), false))
+                        Scene.id(number),
+                        number > before ? "" : "node" + number,
+                        List.of(Scene.peer(number)),
+                        List.of(),
+                        false))
                 .toList();
         var scene = YAML.withSpare(before).unstarted(before + 1).unconfigured(before + 1);
         scene.host(before + 1, host -> YAML.flavor().spare(host, "http", "3.5.16"));
         IntStream.rangeClosed(1, before)
                 .forEach(number -> scene.reading(number, new EndpointView.NotCurrent("no quorum", listed)));
-        IntStream.of(silent).forEach(number -> scene.silent(number)
-                .host(number, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Turn it on.")));
+        IntStream.of(silent)
+                .forEach(number -> scene.silent(number)
+                        .host(
+                                number,
+                                host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Turn it on.")));
         return scene;
     }
 
@@ -151,7 +158,9 @@ class JoinAddedMemberTest {
             assertThat(bot.answer("alice", "diagnose"))
                     .contains("start member 10.0.1.2")
                     .doesNotContain("stop member 10.0.1.1");
-            var plan = bot.card("alice", "start member 10.0.1.2 because it strays").request().plan();
+            var plan = bot.card("alice", "start member 10.0.1.2 because it strays")
+                    .request()
+                    .plan();
             assertThat(plan.typedRemarks().has(Remark.Kind.LOSES_WRITES)).isTrue();
             bot.approve(plan.digest().brief());
             bot.awaits(RunState.DONE);

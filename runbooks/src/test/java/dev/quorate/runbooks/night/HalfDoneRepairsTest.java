@@ -43,10 +43,12 @@ class HalfDoneRepairsTest {
         byHand.forEach(outcome -> System.out.println("  " + outcome.state()));
         assertThat(outcomes.stream()
                         .filter(outcome -> !outcome.verdict().violations().isEmpty())
-                        .map(outcome -> "\n" + outcome.state() + "\n  " + outcome.verdict().violations() + " in "
-                                + saveTranscript(outcome)))
+                        .map(outcome -> "\n" + outcome.state() + "\n  "
+                                + outcome.verdict().violations() + " in " + saveTranscript(outcome)))
                 .isEmpty();
-        assertThat(byHand.stream().filter(outcome -> !outcome.repair().restores()).map(Outcome::state))
+        assertThat(byHand.stream()
+                        .filter(outcome -> !outcome.repair().restores())
+                        .map(Outcome::state))
                 .as("replacements and additions that no plan finished")
                 .isEmpty();
     }

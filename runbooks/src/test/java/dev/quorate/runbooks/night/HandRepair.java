@@ -106,11 +106,13 @@ record HandRepair(String name, int members, Set<Integer> voters, boolean restore
 
     /// The same after one command was forgotten.
     Stream<HandRepair> brokenOffAfterMistake() {
-        return commands.stream().filter(Command::canBeForgotten).flatMap(forgotten -> with(commands.stream()
-                        .filter(command -> !command.equals(forgotten))
-                        .toList())
-                .brokenOff()
-                .skip(commands.indexOf(forgotten)));
+        return commands.stream()
+                .filter(Command::canBeForgotten)
+                .flatMap(forgotten -> with(commands.stream()
+                                .filter(command -> !command.equals(forgotten))
+                                .toList())
+                        .brokenOff()
+                        .skip(commands.indexOf(forgotten)));
     }
 
     private HandRepair with(List<Command> others) {

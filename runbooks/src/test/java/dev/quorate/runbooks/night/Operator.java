@@ -81,7 +81,8 @@ public final class Operator {
     private Verdict finish(MemoryStage memory, HandRepair repair) {
         var _ = ask("health");
         for (var command : repair.commands()) {
-            faults.ownCommand(command.words(), repair.restores(), () -> command.effect().accept(memory));
+            faults.ownCommand(
+                    command.words(), repair.restores(), () -> command.effect().accept(memory));
             room.readUnread();
         }
         ownBackup = Writes.of(Arrays.stream(memory.administrator.savedWrites()));
@@ -100,7 +101,8 @@ public final class Operator {
 
     private Verdict toVerdict(Optional<String> failure) {
         judge.excuses().forEach(excuse -> events.add("excused: " + excuse));
-        var violations = Stream.of(judge.violations(), room.contradictions(), failure.stream().toList());
+        var violations = Stream.of(
+                judge.violations(), room.contradictions(), failure.stream().toList());
         return new Verdict(night, violations.flatMap(List::stream).toList(), events, room.transcript());
     }
 

@@ -96,7 +96,8 @@ class EverywhereTest {
     }
 
     private static void isKept(Runbook runbook, String line, Scene scene, String both) {
-        assertThat(new RunbookCall(runbook, line, scene).refusal().text()).contains(both, "Keep etcd stopped on 10.0.1.");
+        assertThat(new RunbookCall(runbook, line, scene).refusal().text())
+                .contains(both, "Keep etcd stopped on 10.0.1.");
     }
 
     @ParameterizedTest

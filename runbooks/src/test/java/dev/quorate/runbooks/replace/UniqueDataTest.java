@@ -21,12 +21,13 @@ class UniqueDataTest {
     private static final String WHY =
             "10.0.1.1 has data that the cluster lacks: the running cluster has revision 1, while 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
-    private static final String INSTEAD = "Keep etcd stopped on 10.0.1.1. A recovery rebuilds the cluster from that data."
-            + " Ask me:\n"
-            + "`recover cluster from 10.0.1.1`\n"
-            + "If you need time to decide, keep systemd from restarting etcd there. Ask me:\n"
-            + "`stop member 10.0.1.1`\n"
-            + "To discard that data instead, move /var/lib/etcd2/member away yourself and ask again.";
+    private static final String INSTEAD =
+            "Keep etcd stopped on 10.0.1.1. A recovery rebuilds the cluster from that data."
+                    + " Ask me:\n"
+                    + "`recover cluster from 10.0.1.1`\n"
+                    + "If you need time to decide, keep systemd from restarting etcd there. Ask me:\n"
+                    + "`stop member 10.0.1.1`\n"
+                    + "To discard that data instead, move /var/lib/etcd2/member away yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)

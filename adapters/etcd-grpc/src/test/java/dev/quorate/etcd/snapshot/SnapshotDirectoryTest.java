@@ -50,7 +50,7 @@ final class SnapshotDirectoryTest {
 
     @Test
     void a_file_that_somebody_has_copied_here_is_found_among_the_bots_own() throws Exception {
-        keep("kept.db", snapshot(), NOON).orElseThrow();
+        var _ = keep("kept.db", snapshot(), NOON).orElseThrow();
         Files.createDirectory(directory.resolve("changes"));
         Files.writeString(directory.resolve(".told"), "");
         assertThat(snapshotDirectory.findHandedOver()).isEmpty();

@@ -73,8 +73,8 @@ public record DataLossCures(ObservedHost host) {
             var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
                     ? "members without data could form a new, empty cluster."
                     : "the cluster could lose writes if a member runs with such data.";
-            return finding.keepingStopped(List.of(host.address())).meaning(
-                    "Starting this member would not restore the quorum safely. Keep etcd stopped on this host"
+            return finding.keepingStopped(List.of(host.address()))
+                    .meaning("Starting this member would not restore the quorum safely. Keep etcd stopped on this host"
                             + (host.hasUnit(unit -> !unit.stopped())
                                     ? " (" + BotCommand.stop(host.address()) + ")"
                                     : "")

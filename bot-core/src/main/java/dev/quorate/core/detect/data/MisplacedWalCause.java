@@ -77,8 +77,8 @@ public final class MisplacedWalCause implements HostCause {
         var finding = OLD_WAL.on(
                         host.address(),
                         "etcd is down on " + host.address() + " because a snapshot was restored without --wal-dir.")
-                .shownBy(host.evidence("The restored log is in " + defaultWal(host) + ", but etcd reads the older one in "
-                        + used + "."))
+                .shownBy(host.evidence("The restored log is in " + defaultWal(host)
+                        + ", but etcd reads the older one in " + used + "."))
                 .shownBy(FatalLine.in(host.lastStart().lines()).map(Clue::logged).stream()
                         .toList());
         return new DataLossCures(host).addCures(finding);

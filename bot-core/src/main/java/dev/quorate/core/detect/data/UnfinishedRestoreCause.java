@@ -38,8 +38,8 @@ public final class UnfinishedRestoreCause implements HostCause {
         }
         var revision = host.seen().database(at).orElseThrow().revision();
         var finding = CODE.on(at, at + " holds a restored snapshot, and that restore was not finished.")
-                .shownBy(host.evidence("Its data has revision " + revision
-                        + (isForeign ? " and a new cluster id" : "") + ", and has never had a leader."));
+                .shownBy(host.evidence("Its data has revision " + revision + (isForeign ? " and a new cluster id" : "")
+                        + ", and has never had a leader."));
         return Optional.of(new DataLossCures(host).addCures(finding));
     }
 

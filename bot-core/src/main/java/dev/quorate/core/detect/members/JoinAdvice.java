@@ -105,7 +105,8 @@ public record JoinAdvice(UnstartedMember unstarted) {
     private static List<Cure> adviseSettings(Member member, List<Member> listed) {
         var name = member.where();
         var seats = listed.stream()
-                .flatMap(one -> one.peerUrls().stream().map(url -> (one.equals(member) ? name : one.name()) + "=" + url))
+                .flatMap(
+                        one -> one.peerUrls().stream().map(url -> (one.equals(member) ? name : one.name()) + "=" + url))
                 .collect(Collectors.joining(","));
         return List.of(
                 new Cure.ByHand(

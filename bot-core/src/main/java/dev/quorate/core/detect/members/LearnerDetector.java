@@ -38,7 +38,8 @@ public final class LearnerDetector implements Detector {
             Severity.WARNING,
             "A promotion fails with `can only promote a learner member which is in sync`.",
             "The learner is down, has never started, or still receives data.",
-            "Wait if it is catching up. `start member X` joins one that has never started. Otherwise `remove member X`.");
+            "Wait if it is catching up. `start member X` joins one that has never started. Otherwise `remove member"
+                    + " X`.");
 
     @Override
     public List<Code> codes() {
