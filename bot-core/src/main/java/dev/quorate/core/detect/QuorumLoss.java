@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -326,8 +325,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     source.recoverCommand(survivor.get())));
         }
         var reach = source.findBetterRestore(survivor);
-        if (isHalfRestoredBeyond(survivor)) {
-            return adviseRestoreAgain(reach);
+        var halfDone = new HalfDoneRestore(seen, found);
+        if (halfDone.isAheadOf(survivor)) {
+            return halfDone.adviseRestoreAgain(reach);
         }
         if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
@@ -377,28 +377,6 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         Stream.of(salvage, restore.stream(), reach.flatMap(this::offerNewestData).stream())
                                 .flatMap(cures -> cures)
                                 .toList());
-    }
-
-    /// Whether a restore by hand has failed, and its snapshot has more than the best member's own data.
-    private boolean isHalfRestoredBeyond(Optional<Address> survivor) {
-        long kept = survivor.flatMap(host -> Copy.on(host, seen))
-                .map(copy -> copy.extent().revision())
-                .orElse(survivor.isEmpty() ? 0 : Long.MAX_VALUE);
-        return seen.addresses().stream()
-                .filter(host -> found.stream()
-                        .anyMatch(one -> one.isOn(host) && UnfinishedRestoreCause.needsSnapshotAgain(one, seen)))
-                .anyMatch(host -> seen.database(host).map(DatabaseEnd::revision).orElse(1L) > kept);
-    }
-
-    /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.
-    private List<Cure> adviseRestoreAgain(Optional<RestoreReach> reach) {
-        var again = OwnBackup.adviseRestore(
-                "Let me restore the same snapshot on all hosts. I keep their present files as a backup.", seen);
-        var own = reach.map(one -> new Cure.Command(
-                "Or restore my own backup instead, which goes up to " + one.describe() + ".",
-                new RebuildSource(seen).restoreCommand(one),
-                Cure.Turn.INSTEAD));
-        return Stream.<Cure>concat(again.stream(), own.stream()).toList();
     }
 
     private Optional<Cure> offerNewestData(RestoreReach advised) {

@@ -17,6 +17,7 @@ import dev.quorate.core.run.UndoReview;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -166,10 +167,10 @@ public final class HaltedRunText {
     /// Like `describeAbort`, with the undos that it would skip in this observation.
     public static String describeAbort(RunProgress progress, ClusterState seen) {
         var skipped = new LinkedHashMap<String, List<Integer>>();
-        UndoReview.forecast(progress, seen)
-                .forEach((number, why) ->
-                        skipped.computeIfAbsent(why, _ -> new ArrayList<>()).add(number));
-        return describeAbort(progress)
+        var forecast = UndoReview.forecast(progress, seen);
+        forecast.forEach((number, why) ->
+                skipped.computeIfAbsent(why, _ -> new ArrayList<>()).add(number));
+        return (progress.mark().isUndo() ? describeAbort(progress) : describeFirstAbort(progress, forecast.keySet()))
                 + skipped.entrySet().stream()
                         .map(reason -> " It will not undo "
                                 + listStepTitles(
@@ -197,6 +198,10 @@ public final class HaltedRunText {
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
     public static String describeFirstAbort(RunProgress progress) {
+        return describeFirstAbort(progress, Set.of());
+    }
+
+    private static String describeFirstAbort(RunProgress progress, Set<Integer> skipped) {
         if (progress.plan().isAfterLastChange(progress.mark().step())) {
             var starts = progress.plan().actions(Action.StartDependents.class);
             return starts.findAny().isPresent()
@@ -206,7 +211,7 @@ public final class HaltedRunText {
         for (var number = progress.mark().isUndo() ? 0 : progress.firstStepToUndo(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return describeRollback(progress, number, describeUndo(progress, by))
+                    return describeRollback(progress, number, describeUndo(progress, by), skipped.contains(number))
                             + (UndoReview.restoresCertificates(progress) ? CERTIFICATES_TEXT : "");
                 }
                 case Undo.Impossible _ -> {
@@ -234,7 +239,7 @@ public final class HaltedRunText {
     }
 
     /// Says how far the rollback goes, and what it does first. It ends at the first step that has no undo.
-    private static String describeRollback(RunProgress progress, int first, String firstUndo) {
+    private static String describeRollback(RunProgress progress, int first, String firstUndo, boolean isFirstSkipped) {
         var plan = progress.plan();
         var kept = IntStream.range(1, first)
                 .filter(progress::isRollbackLimit)
@@ -247,6 +252,8 @@ public final class HaltedRunText {
         if (UndoReview.mayKeepPodHeld(progress)) {
             rollback = " `abort` undoes " + steps + " only where that is safe. A pod stays held if its start could"
                     + " lose data.";
+        } else if (isFirstSkipped) {
+            rollback = " `abort` undoes " + steps + " only where that is safe.";
         } else if (undoesMore) {
             rollback = " `abort` undoes " + steps + ", the latest first. It will first " + firstUndo + ".";
         } else {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -43,8 +44,36 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
     public Optional<Refusal> checkHost(EtcdHost place) {
         return checkFindings(place.address())
+                .or(() -> refuseTwoOwners(place))
                 .or(() -> new ContainerGuards(refusals, place).findRefusal())
                 .or(() -> new WrapperScriptGuards(refusals, place).refuseBootstrapFlag());
+    }
+
+    /// A plan corrects a wrong owner only after it has moved the old data, and no script moves the data and a separate
+    /// log of two different users. The remedy covers all hosts at once.
+    private Optional<Refusal> refuseTwoOwners(EtcdHost place) {
+        if (!hasTwoOwners(place)) {
+            return Optional.empty();
+        }
+        var cures = seen.hosts().stream()
+                .flatMap(host -> EtcdHost.of(host).stream())
+                .filter(RootCauseGuards::hasTwoOwners)
+                .<Cure>map(one -> new Cure.ByHand(
+                        "On " + one.address() + ", give the data directory to etcd's user.",
+                        "chown -hR " + one.dataOwner() + ": " + one.dataDirectory()));
+        return Optional.of(refusals.refuse(
+                RefusalCode.HOST_NOT_READY,
+                place.dataDirectory() + " on " + place.address() + " does not belong to the user " + place.dataOwner()
+                        + ", so I cannot move it together with the separate WAL.",
+                Remedy.of(cures.toList()).thenAskAgain()));
+    }
+
+    private static boolean hasTwoOwners(EtcdHost place) {
+        return place.unit().walDirectory().isPresent()
+                && !place.wrongDataOwners().isEmpty()
+                && place.dataFacts()
+                        .filter(data -> data.exists() && !data.owner().equals(place.dataOwner()))
+                        .isPresent();
     }
 
     Optional<Refusal> checkFindings(Address host) {

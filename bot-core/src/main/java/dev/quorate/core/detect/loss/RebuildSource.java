@@ -34,7 +34,7 @@ public record RebuildSource(ClusterState seen) {
     }
 
     /// The hosts that a recovery or a restore must be told to leave out.
-    List<Address> unreachableHosts() {
+    public List<Address> unreachableHosts() {
         return Stream.concat(
                         absentHosts().stream().filter(host -> AbsentHostCures.isUnreachable(host, seen)),
                         new AbsentPodCures(seen)
