@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 ///
 /// - `caution`: what must not be done, in whole sentences; may be empty. It stays beside whatever the advisor adds, so
 ///   it must not forbid what a finding may advise, such as setting data aside
-/// - `keepStopped`: the hosts on which the caution forbids a start of etcd. It serves the advisor, and is not stored
+/// - `keepStopped`: the hosts on which the caution forbids a start of etcd.
 public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> keepStopped) {
     private static final String ASK_AGAIN = "Then ask again.";
 

@@ -12,6 +12,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -60,7 +61,7 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
                 .filter(RootCauseGuards::hasTwoOwners)
                 .<Cure>map(one -> new Cure.ByHand(
                         "On " + one.address() + ", give the data directory to etcd's user.",
-                        "chown -hR " + one.dataOwner() + ": " + one.dataDirectory()));
+                        "chown -hR " + ShellWords.quote(one.dataOwner()) + ": " + ShellWords.quote(one.dataDirectory())));
         return Optional.of(refusals.refuse(
                 RefusalCode.HOST_NOT_READY,
                 place.dataDirectory() + " on " + place.address() + " does not belong to the user " + place.dataOwner()

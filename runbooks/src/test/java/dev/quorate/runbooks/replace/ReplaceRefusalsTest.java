@@ -197,6 +197,14 @@ class ReplaceRefusalsTest {
                         host -> host.environment.put("ETCD_WAL_DIR", "/wal"),
                         "ETCD_WAL_DIR"),
                 onHost(
+                        "a separate WAL directory beside data that root has restored",
+                        host -> {
+                            host.environment.put("ETCD_WAL_DIR", "/wal/etcd");
+                            host.wiped();
+                            host.dataOwner = Optional.of("root");
+                        },
+                        "chown -hR etcd: /var/lib/etcd2"),
+                onHost(
                         "a separate WAL directory by a flag in a variable",
                         host -> inVariable(host, "--wal-dir=/wal"),
                         "`--wal-dir=/wal/etcd`"),
@@ -244,5 +252,16 @@ class ReplaceRefusalsTest {
     @Test
     void without_any_of_these_there_is_a_plan() {
         assertThat(no("nothing wrong", "10.0.1.2", dead(), "").planned()).isInstanceOf(Plan.class);
+    }
+
+    @Test
+    void a_separate_wal_or_a_wrong_owner_alone_is_no_obstacle() {
+        assertThat(Stream.of(
+                        onHost("a separate WAL", host -> host.environment.put("ETCD_WAL_DIR", "/wal/etcd"), ""),
+                        onHost("a wrong owner", host -> {
+ host.wiped();
+ host.environment.put("ETCD_LISTEN_PEER_URLS", Scene.peer(2).toString());
+ host.dataOwner = Optional.of("root"); }, "")))
+                .allSatisfy(one -> assertThat(one.planned()).isInstanceOf(Plan.class));
     }
 }

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Stores remarks, remedies and commands. Older formats have a string in their place. A string is still written where
@@ -32,7 +34,7 @@ final class AdviceCodecs {
 
     private record StoredRemark(Remark.Kind kind, String label, String words, Optional<String> host) {}
 
-    private record StoredRemedy(Remedy.Use use, String caution, List<Cure> cures) {}
+    record StoredRemedy(Remedy.Use use, String caution, List<Cure> cures, Set<Address> keepStopped) {}
 
     private record StoredCommand(BotCommand.Verb verb, String object, String clause) {}
 
@@ -54,7 +56,7 @@ final class AdviceCodecs {
                 Remedy.class,
                 AdviceCodecs::toStored,
                 textOrObjectReader(
-                        Remedy::byHand, StoredRemedy.class, one -> new Remedy(one.use(), one.caution(), one.cures())));
+                        Remedy::byHand, StoredRemedy.class, one -> new Remedy(one.use(), one.caution(), one.cures(), one.keepStopped())));
         register(
                 module,
                 BotCommand.class,
@@ -72,7 +74,7 @@ final class AdviceCodecs {
         var words = remedy.cures().isEmpty() ? "" : remedy.cures().getFirst().words();
         return remedy.equals(Remedy.byHand(words))
                 ? words
-                : new StoredRemedy(remedy.use(), remedy.caution(), remedy.cures());
+                : new StoredRemedy(remedy.use(), remedy.caution(), remedy.cures(), remedy.keepStopped());
     }
 
     private static Remarks readRemarks(JsonParser json, DeserializationContext context) throws IOException {

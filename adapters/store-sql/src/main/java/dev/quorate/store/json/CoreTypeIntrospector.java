@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.PodAction;
@@ -64,6 +65,10 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
             new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
+            new FieldDefault(
+                    "hosts to keep stopped",
+                    Set.of(),
+                    part -> isComponent(part, Finding.class, 7) || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
             new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
@@ -135,6 +140,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         return isPlaceList(part)
                         || part.getName().equals("walDirectory")
                         || isPodCommand(part)
+                        || part.getName().equals("keepStopped")
                         || part.getName().equals("planProof")
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();

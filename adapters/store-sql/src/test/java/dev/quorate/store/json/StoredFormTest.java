@@ -3,7 +3,10 @@ package dev.quorate.store.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
@@ -46,6 +49,20 @@ final class StoredFormTest {
                         halt, vote, refused, new Notice.Abridged(halt, ""), new Notice.Timed(refused, List.of())))
                 .map(notice -> json.write("the notice", StoredForm.of(notice)))
                 .noneMatch(body -> body.contains("code") || body.contains("halt"));
+    }
+
+    @Test
+    void hosts_to_keep_stopped_are_written_only_if_there_are_any() {
+        var host = new Address("10.0.1.2");
+        var finding = Findings.detect(Scene.of(3).silent(2).state()).getFirst();
+        var usual = new Notice.Refused(REFUSAL, Notice.Audience.ROOM, List.of(finding));
+        var held = new Notice.Refused(
+                new Refusal(REFUSAL.code(), "No.", "Late.", Remedy.diagnose().keepingStopped(host)),
+                Notice.Audience.ROOM,
+                List.of(finding.keepingStopped(List.of(host))));
+        assertThat(json.write("the notice", StoredForm.of(usual))).doesNotContain("keepStopped");
+        assertThat(json.read("the notice", json.write("the notice", StoredForm.of(held))))
+                .isEqualTo(StoredForm.of(held));
     }
 
     @Test
