@@ -31,7 +31,8 @@ record HalfDoneRestore(ClusterState seen, List<Finding> found) {
         return seen.addresses().stream()
                 .filter(host -> found.stream()
                         .anyMatch(one -> one.isOn(host) && UnfinishedRestoreCause.needsSnapshotAgain(one, seen)))
-                .mapToLong(host -> seen.database(host).map(DatabaseEnd::revision).orElse(1L));
+                .mapToLong(
+                        host -> seen.database(host).map(DatabaseEnd::revision).orElse(1L));
     }
 
     /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.

@@ -61,7 +61,8 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
                 .filter(RootCauseGuards::hasTwoOwners)
                 .<Cure>map(one -> new Cure.ByHand(
                         "On " + one.address() + ", give the data directory to etcd's user.",
-                        "chown -hR " + ShellWords.quote(one.dataOwner()) + ": " + ShellWords.quote(one.dataDirectory())));
+                        "chown -hR " + ShellWords.quote(one.dataOwner()) + ": "
+                                + ShellWords.quote(one.dataDirectory())));
         return Optional.of(refusals.refuse(
                 RefusalCode.HOST_NOT_READY,
                 place.dataDirectory() + " on " + place.address() + " does not belong to the user " + place.dataOwner()

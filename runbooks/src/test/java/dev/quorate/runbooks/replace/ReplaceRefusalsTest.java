@@ -258,10 +258,16 @@ class ReplaceRefusalsTest {
     void a_separate_wal_or_a_wrong_owner_alone_is_no_obstacle() {
         assertThat(Stream.of(
                         onHost("a separate WAL", host -> host.environment.put("ETCD_WAL_DIR", "/wal/etcd"), ""),
-                        onHost("a wrong owner", host -> {
- host.wiped();
- host.environment.put("ETCD_LISTEN_PEER_URLS", Scene.peer(2).toString());
- host.dataOwner = Optional.of("root"); }, "")))
+                        onHost(
+                                "a wrong owner",
+                                host -> {
+                                    host.wiped();
+                                    host.environment.put(
+                                            "ETCD_LISTEN_PEER_URLS",
+                                            Scene.peer(2).toString());
+                                    host.dataOwner = Optional.of("root");
+                                },
+                                "")))
                 .allSatisfy(one -> assertThat(one.planned()).isInstanceOf(Plan.class));
     }
 }

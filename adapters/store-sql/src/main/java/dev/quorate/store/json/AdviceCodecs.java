@@ -56,7 +56,9 @@ final class AdviceCodecs {
                 Remedy.class,
                 AdviceCodecs::toStored,
                 textOrObjectReader(
-                        Remedy::byHand, StoredRemedy.class, one -> new Remedy(one.use(), one.caution(), one.cures(), one.keepStopped())));
+                        Remedy::byHand,
+                        StoredRemedy.class,
+                        one -> new Remedy(one.use(), one.caution(), one.cures(), one.keepStopped())));
         register(
                 module,
                 BotCommand.class,

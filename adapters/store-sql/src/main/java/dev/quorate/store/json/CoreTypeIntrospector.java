@@ -68,7 +68,8 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
             new FieldDefault(
                     "hosts to keep stopped",
                     Set.of(),
-                    part -> isComponent(part, Finding.class, 7) || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
+                    part -> isComponent(part, Finding.class, 7)
+                            || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
             new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
