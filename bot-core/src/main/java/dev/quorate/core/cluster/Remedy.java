@@ -107,7 +107,23 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
 
     /// Adds the caution to keep etcd stopped on this host.
     public Remedy keepingStopped(Address host) {
-        return new Remedy(use, ("Keep etcd stopped on " + host + ". " + caution).strip(), cures, Set.of(host));
+        return new Remedy(use, (describeHold(host) + " " + caution).strip(), cures, Set.of(host));
+    }
+
+    /// For a run that halts at a start. Its `retry` and `abort` check again before they start anything, so only a start
+    /// by hand is forbidden.
+    public Remedy forHaltedRun() {
+        var words = caution;
+        for (var host : keepStopped) {
+            words = words.replace(
+                    describeHold(host),
+                    "Do not start " + host + " by hand. I start it only once that has become safe.");
+        }
+        return new Remedy(use, words, cures);
+    }
+
+    private static String describeHold(Address host) {
+        return "Keep etcd stopped on " + host + ".";
     }
 
     public Remedy withCures(List<Cure> others) {

@@ -23,8 +23,8 @@ public final class RefusedStartText {
                                 + " The next plan will mention it.";
                     case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                         switch (reason) {
-                            case DATA -> why + " End this run with `abort`. " + remedy.inOneLine();
-                            case SETTINGS -> why + " " + remedy.inOneLine() + " Then say `retry`.";
+                            case DATA -> why + " End this run with `abort`. " + remedy.forHaltedRun().inOneLine();
+                            case SETTINGS -> why + " " + remedy.forHaltedRun().inOneLine() + " Then say `retry`.";
                         };
                     case StartVerdict.Unknown(var why, _) ->
                         why + " Ask `diagnose` for the cause. Then say `retry`.";

@@ -73,9 +73,10 @@ public final class Commands {
     /// Returns the commands that change something, for a step on the cluster or on a machine.
     static List<String> forAction(Plan plan, Step step, Url via) {
         var commands = new ArrayList<String>();
-        if (step.action() instanceof Action.Starts start && plan.fingerprint().isLockedOn(start.host())) {
-            commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit())));
-        }
+        step.action()
+                .as(Action.Starts.class)
+                .filter(start -> plan.fingerprint().isLockedOn(start.host()))
+                .ifPresent(start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
         if (step.changes()) {
             var wal = plan.focusOf(step).map(HostFocus::walDirectory).orElse("");
             commands.addAll(commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal));

@@ -208,23 +208,34 @@ final class PastedScript {
         step.effects().host().ifPresent(host -> preflight.add("run " + HostShell.sudo(host, "true")));
         steps.add("");
         steps.add(command("step " + number + " " + limitSeconds(step), step.title()));
-        if (step.action() instanceof Action.WriteSettings write && !SettingsRedactor.showsAll(write.content())) {
-            var copy = seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit));
-            copy.ifPresent(found -> addCopy(found, step, endpoints));
-            return copy.isPresent();
+        switch (step.action()) {
+            case Action.WriteSettings write when !SettingsRedactor.showsAll(write.content()) -> {
+                var copy = seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit));
+                copy.ifPresent(found -> addCopy(found, step, endpoints));
+                return copy.isPresent();
+            }
+            case Action.CommitLog(var host, _) ->
+                preflight.add(command(
+                        "run confirm",
+                        "Only Quorate can do step " + number + ". Without it, the last writes that reached " + host
+                                + " before the failure can be lost."));
+            case Action _ -> {
+                addCommands(step, endpoints);
+                addChecks(step, endpoints);
+            }
         }
-        if (step.action() instanceof Action.CommitLog(var host, _)) {
-            preflight.add(command(
-                    "run confirm",
-                    "Only Quorate can do step " + number + ". Without it, the last writes that reached " + host
-                            + " before the failure can be lost."));
-            return true;
-        }
+        return true;
+    }
+
+    private void addCommands(Step step, StepEndpoints endpoints) {
         prepareAction(step.action());
+        var promotion = step.action().as(Action.Promote.class);
         for (var line : Commands.forAction(plan, step, endpoints.via())) {
-            steps.add("run "
-                    + (step.action() instanceof Action.Promote(var url) ? atLeader(line, url, endpoints) : line));
+            steps.add("run " + promotion.map(one -> atLeader(line, one.peerUrl(), endpoints)).orElse(line));
         }
+    }
+
+    private void addChecks(Step step, StepEndpoints endpoints) {
         var waits = listWaits(step.after(), endpoints);
         steps.addAll(waits);
         if (!waits.isEmpty() && step.after().lasting().isPositive()) {
@@ -237,7 +248,6 @@ final class PastedScript {
         } else if (!step.changes() && waits.isEmpty()) {
             steps.add("# The script leaves out this check.");
         }
-        return true;
     }
 
     /// With a login, a promotion that a follower passes on to the leader times out.
@@ -307,7 +317,7 @@ final class PastedScript {
     private static int limitSeconds(Step step) {
         var isLong = switch (step.effects().pace()) {
             case COPIES_DATA, BLOCKS_MEMBER, DOWNLOADS_DATA -> true;
-            case PROMPT, LOADS_DATA, RECEIVES_DATA -> step.action() instanceof Action.Promote;
+            case PROMPT, LOADS_DATA, RECEIVES_DATA -> step.action().as(Action.Promote.class).isPresent();
         };
         return Math.max(step.waitSeconds(), isLong ? LONG_LIMIT_SECONDS : SHORT_LIMIT_SECONDS);
     }
