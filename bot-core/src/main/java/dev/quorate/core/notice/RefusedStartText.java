@@ -23,7 +23,9 @@ public final class RefusedStartText {
                                 + " The next plan will mention it.";
                     case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                         switch (reason) {
-                            case DATA -> why + " End this run with `abort`. " + remedy.forHaltedRun().inOneLine();
+                            case DATA ->
+                                why + " End this run with `abort`. "
+                                        + remedy.forHaltedRun().inOneLine();
                             case SETTINGS -> why + " " + remedy.forHaltedRun().inOneLine() + " Then say `retry`.";
                         };
                     case StartVerdict.Unknown(var why, _) ->

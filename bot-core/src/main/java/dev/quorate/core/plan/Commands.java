@@ -76,7 +76,8 @@ public final class Commands {
         step.action()
                 .as(Action.Starts.class)
                 .filter(start -> plan.fingerprint().isLockedOn(start.host()))
-                .ifPresent(start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
+                .ifPresent(
+                        start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
         if (step.changes()) {
             var wal = plan.focusOf(step).map(HostFocus::walDirectory).orElse("");
             commands.addAll(commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal));

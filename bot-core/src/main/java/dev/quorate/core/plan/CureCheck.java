@@ -150,8 +150,9 @@ public sealed interface CureCheck extends Check {
                     Verdict.holds(
                             "the data on " + host + " belongs to this member, and starting etcd there loses no data");
                 case StartVerdict.Unsafe(_, var why, var remedy) ->
-                    Verdict.never(
-                            why + " End this run with `abort`. " + VerdictFactory.dropFinalPeriod(remedy.forHaltedRun().inOneLine()));
+                    Verdict.never(why + " End this run with `abort`. "
+                            + VerdictFactory.dropFinalPeriod(
+                                    remedy.forHaltedRun().inOneLine()));
                 case StartVerdict.Unknown(var why, _) -> Verdict.not(VerdictFactory.dropFinalPeriod(why));
             };
         }

@@ -209,7 +209,8 @@ final class PastedScript {
         steps.add("");
         steps.add(command("step " + number + " " + limitSeconds(step), step.title()));
         switch (step.action()) {
-            case Action.WriteSettings write when !SettingsRedactor.showsAll(write.content()) -> {
+            case Action.WriteSettings write
+            when !SettingsRedactor.showsAll(write.content()) -> {
                 var copy = seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit));
                 copy.ifPresent(found -> addCopy(found, step, endpoints));
                 return copy.isPresent();
@@ -231,7 +232,10 @@ final class PastedScript {
         prepareAction(step.action());
         var promotion = step.action().as(Action.Promote.class);
         for (var line : Commands.forAction(plan, step, endpoints.via())) {
-            steps.add("run " + promotion.map(one -> atLeader(line, one.peerUrl(), endpoints)).orElse(line));
+            steps.add("run "
+                    + promotion
+                            .map(one -> atLeader(line, one.peerUrl(), endpoints))
+                            .orElse(line));
         }
     }
 
@@ -317,7 +321,8 @@ final class PastedScript {
     private static int limitSeconds(Step step) {
         var isLong = switch (step.effects().pace()) {
             case COPIES_DATA, BLOCKS_MEMBER, DOWNLOADS_DATA -> true;
-            case PROMPT, LOADS_DATA, RECEIVES_DATA -> step.action().as(Action.Promote.class).isPresent();
+            case PROMPT, LOADS_DATA, RECEIVES_DATA ->
+                step.action().as(Action.Promote.class).isPresent();
         };
         return Math.max(step.waitSeconds(), isLong ? LONG_LIMIT_SECONDS : SHORT_LIMIT_SECONDS);
     }
