@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -172,7 +173,11 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
                 .map(problem -> refusals.refuse(
                         RefusalCode.HOST_NOT_READY,
                         place.unit().name() + " on " + place.address() + " " + problem + ".",
-                        Remedy.beforeAskingAgain("Set listen-peer-urls to " + peerUrl() + ".")));
+                        Remedy.beforeAskingAgain(
+                                HostSettings.of(place.address(), unstarted().seen())
+                                        .locate("listen-peer-urls")
+                                        .change("correct")
+                                        .toSentence(place.address()))));
     }
 
     private Plan plan(PlanContext now, JoinSteps joining) {

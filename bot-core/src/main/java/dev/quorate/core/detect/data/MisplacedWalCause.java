@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,7 +87,7 @@ public final class MisplacedWalCause implements HostCause {
 
     private static Finding emptyWalDirFinding(ObservedHost host, String used) {
         var at = host.address();
-        var move = List.of("mv -T " + defaultWal(host) + " " + used);
+        var move = List.of("mv -T " + ShellWords.quote(defaultWal(host)) + " " + ShellWords.quote(used));
         return EMPTY_WAL_DIR
                 .on(at, "etcd is down on " + at + " because its write-ahead log is not in its wal-dir.")
                 .shownBy(host.evidence(used + " has no log, and " + defaultWal(host) + " has one."))
