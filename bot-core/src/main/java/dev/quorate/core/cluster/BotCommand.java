@@ -23,6 +23,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         MOVE_MEMBER("move member", "to"),
         RECOVER_CLUSTER("recover cluster from", "lost"),
         RESTORE_CLUSTER("restore cluster from", "lost"),
+        RESTORE_KEYS("restore keys", "from"),
         RESTART_MEMBER("restart member"),
         RESTART_MEMBERS("restart members"),
         SAVE_SNAPSHOT("save snapshot"),
@@ -138,6 +139,16 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     public static BotCommand restore(RestorePoint point) {
         return of(Verb.RESTORE_CLUSTER, point.word());
+    }
+
+    /// `when` is a moment's word, or the name of a snapshot.
+    public static BotCommand restoreKeys(KeyPattern keys, String when) {
+        return new BotCommand(Verb.RESTORE_KEYS, keys.word(), when);
+    }
+
+    /// Asks for the deletions among these keys.
+    public static BotCommand changes(KeyPattern keys) {
+        return of(Verb.OTHER, "changes " + keys.word());
     }
 
     public static BotCommand restart(Address member) {

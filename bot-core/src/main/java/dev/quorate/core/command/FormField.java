@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.plan.Phrase;
 
 /// One argument of a command, for chats that offer forms.
@@ -25,6 +26,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case REASON -> "the reason, which is kept in the audit record";
             case VERSION -> "a version of etcd, as in 3.6";
             case PERIOD -> "as in 30m, 03:00, or 03:00 to 03:10, in UTC; the last hour if left out";
+            case KEYS -> "a key, or a prefix that ends in / or *";
             case STEP -> "the number of a step";
             case TIME -> "how long, as in 2h or 30m; or off";
         };
@@ -35,6 +37,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
     String toCommandText(String value) {
         return switch (kind) {
             case COMMAND, REASON -> value.strip();
+            case KEYS -> KeyPattern.parse(value.strip()).map(KeyPattern::word).orElse("");
             case TIME -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
             case SNAPSHOT, PERIOD -> MomentWords.join(value).replaceAll("[\\s,]+", "_");

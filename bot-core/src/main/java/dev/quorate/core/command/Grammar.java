@@ -49,6 +49,11 @@ public final class Grammar {
             return reject(RefusalCode.INVALID_ARGUMENT, why, "Give a shorter reason.")
                     .withCommandFlag(named.isPresent());
         }
+        var keys = KeysParser.splitRestore(line);
+        if (keys.isPresent() && findCommand(keys.get().line()).isPresent()) {
+            return parseRestoreOfKeys(keys.get());
+        }
+
         var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
             return sourceless.get();
@@ -63,6 +68,17 @@ public final class Grammar {
             return parseRestore(named.get(), words);
         }
         return parseValidWords(named.get(), words);
+    }
+
+    private ParsedCommand parseRestoreOfKeys(KeysParser.Split split) {
+        var words = CommandWords.of(split.line());
+        var parsed = parseRestore(findCommand(words).orElseThrow(), words);
+        if (!(parsed instanceof ParsedCommand.PlanRequest(var runbook, var cluster, var others, var reason, var preview))) {
+            return parsed;
+        }
+        var slots = new HashMap<>(others);
+        slots.put("PREFIX", new Ask.ForName(split.keys().word()));
+        return new ParsedCommand.PlanRequest(runbook, cluster, slots, reason, preview);
     }
 
     /// The source of a restore may be a moment of several words.
@@ -355,7 +371,7 @@ public final class Grammar {
     private static Ask.Argument toArgument(Phrase.Kind kind, String word) {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
-            case NAME, SNAPSHOT -> new Ask.ForName(word);
+            case NAME, SNAPSHOT, KEYS -> new Ask.ForName(word);
             case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP, PERIOD ->
                 new Ask.ForMember(new Target(word));
         };

@@ -29,7 +29,7 @@ public record Ask(
         }
     }
 
-    /// An existing or new name. It allows the same characters as an Address.
+    /// An existing or new name, with the same characters as an Address; or the word of a `KeyPattern`.
     public record ForName(String name) implements Argument {}
 
     /// The address in the slot of this name.
@@ -39,7 +39,7 @@ public record Ask(
 
     /// Returns the raw word in this slot, whatever its type.
     public String word(String slot) {
-        return target(slot).word();
+        return slots.get(slot) instanceof ForName(var name) ? name : target(slot).word();
     }
 
     /// Returns the members in this slot, or none if the slot was left out.

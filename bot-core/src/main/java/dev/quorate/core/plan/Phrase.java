@@ -24,7 +24,8 @@ public record Phrase(List<Part> parts) {
     public record Clause(String word, Slot slot) implements Part {}
 
     /// The type of a slot's value. MEMBER: an address, host name, member name or hex id; MEMBERS: several of these,
-    /// separated by commas. NAME and SNAPSHOT are plain words. PERIOD is a span of time in the past.
+    /// separated by commas. NAME and SNAPSHOT are plain words. PERIOD is a span of time in the past. KEYS is the word
+    /// of a `KeyPattern`.
     public enum Kind {
         MEMBER,
         MEMBERS,
@@ -39,7 +40,8 @@ public record Phrase(List<Part> parts) {
         VERSION,
         TIME,
         STEP,
-        PERIOD
+        PERIOD,
+        KEYS
     }
 
     /// Reads `replace member X:MEMBER`; a `?` after the kind makes the slot optional, and `[lost

@@ -142,6 +142,7 @@ final class CommandFormTest {
             case COMMAND -> "replace member 10.0.1.2";
             case REASON -> "its disk died";
             case TIME, PERIOD -> "2h";
+            case KEYS -> "/registry/";
             case STEP -> "3";
             case VERSION -> "3.6";
         };

@@ -79,7 +79,7 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
             case MEMBERS ->
                 new Ask.ForMembers(
                         Arrays.stream(word.split(",", -1)).map(Target::new).toList());
-            case NAME, SNAPSHOT -> new Ask.ForName(word);
+            case NAME, SNAPSHOT, KEYS -> new Ask.ForName(word);
             case MEMBER, PERIOD, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP ->
                 new Ask.ForMember(new Target(word));
         };
