@@ -12,6 +12,10 @@ stop() {
   [ "$unit" != kubelet.service ] || { pkill -KILL -x etcd || true; while pgrep -x etcd >/dev/null; do sleep 0.1; done; }
 }
 start() { systemctl reset-failed "$unit" 2>/dev/null || true; systemctl start --no-block "$unit"; }
+without_journald() {
+  journald=$(systemctl show --property=MainPID --value systemd-journald)
+  kill -STOP "$journald"; timeout 20 "$@" 2>/dev/null || true; kill -CONT "$journald"; journalctl --sync
+}
 garble() { head -c "$3" /dev/zero | tr "\0" "\252" | dd of="$1" oflag=seek_bytes seek="$2" conv=notrunc status=none; }
 '
 

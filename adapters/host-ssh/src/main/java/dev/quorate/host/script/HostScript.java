@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /// The folder `read` has everything that can run before an approval. The folder `change` has the actions, which only
 /// `HostActionRunner` starts.
 public enum HostScript {
-    LOOK("read/look", "read/containers", "read/dependents"),
+    LOOK("read/look", "read/containers", "read/dependents", "read/unit-entries"),
     LOOK_AT_VOLUME("read/look-at-volume"),
     READ_HOOK("read/read-hook"),
-    EXAMINE("read/examine"),
+    EXAMINE("read/examine", "read/unit-entries"),
     READ_CERTIFICATES("read/read-certificates", "read/links"),
     TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),
     LOG_END("read/log-end"),

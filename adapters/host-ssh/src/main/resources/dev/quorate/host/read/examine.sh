@@ -6,6 +6,7 @@ LC_ALL=C; export LC_ALL
 set -u
 unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10} settings_files=${11}
 shift 11
+entries=--unit=$unit
 
 say() { printf '%s\0' "$@"; }
 
@@ -72,7 +73,9 @@ logs() {
       ;;
     :*) container_log ;;
     *)
-      own=$(journal --lines=1500 --unit="$unit" | digest 3 300)
+      [ "${pid:-0}" != 0 ] || entries=$(unit_entries "$unit" 3>&-)
+      # shellcheck disable=SC2086  # words without blanks
+      own=$(journal --lines=1500 $entries | digest 3 300)
       say journal "$own"
       case $pid:$own in
         *'ready to serve client requests'* | *'serving client traffic'*) ;;
@@ -262,7 +265,8 @@ boot_mounts() { # PATH
 # How starts failed in the first minutes of this boot, and which limits have ended etcd since.
 failures() {
   booted=$((now - host_age))
-  say failures "$(journal --unit="$unit" --since="@$booted" --until="@$((booted + 300))" --lines=2000 | digest 3 2000 |
+  # shellcheck disable=SC2086  # words without blanks
+  say failures "$(journal --since="@$booted" --until="@$((booted + 300))" --lines=2000 $entries | digest 3 2000 |
     grep -B 2 -E 'exited, code=exited, status=[1-9]|repeated too quickly|Failed to load environment' | tail -n 20
   journal --unit="$unit" --identifier=systemd --since=-7d --lines=200 | grep -E "result '(oom-kill|timeout)'|start operation timed out" | tail -n 10)"
 }

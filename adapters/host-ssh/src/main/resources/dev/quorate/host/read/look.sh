@@ -224,7 +224,8 @@ last_lines() {
     return 0
   fi
   case $properties in *'"ActiveState" s "active"'*) return 0 ;; esac
-  say last-lines "$(timeout -k 1 1 journalctl --quiet --no-pager --output=cat --lines=30 --unit="$unit")"
+  # shellcheck disable=SC2046  # words without blanks
+  say last-lines "$(timeout -k 1 1 journalctl --quiet --no-pager --output=cat --lines=30 $(unit_entries "$unit"))"
 }
 
 # The versions of the program that would be started and of the tools, asked without rights and only if one of these
