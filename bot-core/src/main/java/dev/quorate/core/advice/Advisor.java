@@ -112,7 +112,11 @@ public final class Advisor {
                 .findFirst();
     }
 
+    /// `restore keys` stays unchecked, because planning it copies the keys.
     private Optional<Planned> plan(BotCommand command) {
+        if (command.verb() == BotCommand.Verb.RESTORE_KEYS) {
+            return Optional.empty();
+        }
         return plannedCommands.computeIfAbsent(command, _ -> planner.plan(command, seen));
     }
 

@@ -127,11 +127,9 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     private Optional<String> suggestMilderCure(Snapshot snapshot, Optional<RestoredMoment> moment) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {
-            return loss.filter(KeyLoss::isInHistory)
-                    .map(lost -> "etcd's history still has the deleted keys at revision "
-                            + lost.before().revision() + ". Reading them needs no outage and loses no write; "
-                            + BotCommand.DIAGNOSE
-                            + " shows how. After the restore, that history is no longer available.");
+            return Optional.of("`restore keys` brings deleted keys back without an outage, and loses no write. "
+                    + BotCommand.DIAGNOSE + " gives the whole command."
+                    + (loss.get().isInHistory() ? " After this restore, etcd's history no longer has them." : ""));
         }
         var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()

@@ -26,6 +26,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// From a mass deletion back to the keys.
 class DeletedKeysTest {
@@ -57,14 +59,17 @@ class DeletedKeysTest {
     }
 
     @Test
-    void a_new_bot_names_the_history_before_the_restore_which_ends_the_finding() throws InterruptedException {
+    void a_new_bot_advises_the_keys_alone_and_a_restore_of_the_cluster_ends_the_finding_too()
+            throws InterruptedException {
         bot.dieAndReturn();
 
         var answer = bot.answer("alice", "diagnose");
 
         Golden.matches("keys-deleted", answer + "\n");
-        assertThat(answer).containsSubsequence("still has them", "compaction", "--rev=42", restore());
-        assertThat(bot.answer("alice", "preview " + restore())).contains("Milder cure", "at revision 42");
+        assertThat(answer)
+                .containsSubsequence("still has them", "compaction", "restore keys * from 42")
+                .doesNotContain("restore cluster");
+        assertThat(bot.answer("alice", "preview " + restore())).contains("Milder cure", "`restore keys`");
         finishes(restore());
         assertThat(bot.answer("alice", "health")).contains("is healthy").doesNotContain("deleted");
     }
@@ -73,7 +78,7 @@ class DeletedKeysTest {
     void a_snapshot_since_makes_it_a_note_and_is_not_mistaken_for_the_cure() throws InterruptedException {
         finishes("save snapshot");
 
-        assertThat(bot.answer("alice", "diagnose")).contains("is healthy", "--rev=42", restore());
+        assertThat(bot.answer("alice", "diagnose")).contains("is healthy", "restore keys * from 42");
         assertThat(bot.answer("alice", "preview restore cluster from latest"))
                 .contains("saved after the keys were deleted", restore());
         assertThat(bot.answer("alice", "preview " + restore())).doesNotContain("may lose fewer writes");
@@ -98,16 +103,20 @@ class DeletedKeysTest {
         assertThat(card.text()).contains("deleted after revision 42");
     }
 
-    @Test
-    void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss() {
+    @ParameterizedTest
+    @CsvSource({
+        "5000,restore keys * from before.db",
+        "300000,restore keys * from before.db;restore cluster from before.db"
+    })
+    void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss(long keys, String commands) {
         var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
                 .with(Provenance.by(Provenance.Maker.SCHEDULE)
                         .with(new Proof(
                                 Proof.Kind.READ,
                                 Scene.AT,
                                 "read",
-                                OptionalLong.of(5000),
-                                OptionalLong.of(5000),
+                                OptionalLong.of(keys),
+                                OptionalLong.of(keys),
                                 OptionalLong.of(400))));
         var history = new KeyHistory(new KeyCount(9000, 12), 8000, Optional.empty());
         var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
@@ -120,8 +129,8 @@ class DeletedKeysTest {
         var finding = Findings.detect(seen).getFirst();
 
         assertThat(finding.matters()).isTrue();
-        assertThat(finding.summary()).contains("4988 of 5000 keys", "compacted up to revision 8000");
-        assertThat(finding.cures()).flatMap(Cure::lines).containsExactly("restore cluster from before.db");
+        assertThat(finding.summary()).contains((keys - 12) + " of " + keys + " keys", "compacted up to revision 8000");
+        assertThat(finding.cures()).flatMap(Cure::lines).containsExactly(commands.split(";", -1));
     }
 
     @Test

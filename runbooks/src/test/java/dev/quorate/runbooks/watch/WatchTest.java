@@ -53,7 +53,7 @@ final class WatchTest {
     void a_mass_deletion_is_told_and_still_known_when_the_history_is_compacted() throws InterruptedException {
         bot.cluster().databases().deleteKeys(3);
         bot.passes(Duration.ofMinutes(5));
-        assertThat(bot.message().text()).contains("37 of 40 keys were deleted", "--rev=41");
+        assertThat(bot.message().text()).contains("37 of 40 keys were deleted", "restore keys * from 41");
 
         var _ = bot.cluster().call(new EtcdCall.Compact(42), Scene.client(1), Duration.ofSeconds(1));
         assertThat(bot.reply("alice", "diagnose").text()).contains("37 of 40 keys", "no longer has them");

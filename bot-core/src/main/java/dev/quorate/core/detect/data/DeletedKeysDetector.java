@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -25,8 +25,10 @@ public final class DeletedKeysDetector implements Detector {
             Severity.WARNING,
             "etcd is healthy, but all or most keys are gone.",
             "A client deleted them.",
-            "Read them from etcd's history before it is compacted. Otherwise restore a snapshot or a revision from"
-                    + " before.");
+            "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot.");
+
+    /// The limit of `restore keys`.
+    private static final long MAX_KEYS = 200_000;
 
     @Override
     public List<Code> codes() {
@@ -47,7 +49,7 @@ public final class DeletedKeysDetector implements Detector {
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(loss.seen().at(), counts))
                 .meaning(describeImpact(loss))
-                .curedBy(Stream.of(adviseExport(loss), adviseRestore(loss))
+                .curedBy(Stream.of(adviseRestoreOfKeys(loss), adviseRestoreOfCluster(loss))
                         .flatMap(Optional::stream)
                         .toList());
     }
@@ -69,7 +71,7 @@ public final class DeletedKeysDetector implements Detector {
     private static String describeImpact(KeyLoss loss) {
         var sentences = new StringJoiner(" ");
         if (loss.isInHistory()) {
-            sentences.add("The next compaction removes them permanently. " + BotCommand.FREE_SPACE
+            sentences.add("The next compaction removes them from there. " + BotCommand.FREE_SPACE
                     + " compacts the history, and so does Kubernetes every five minutes.");
         }
         if (!loss.isAbrupt()) {
@@ -83,40 +85,48 @@ public final class DeletedKeysDetector implements Detector {
         return sentences.toString();
     }
 
-    private static Optional<Cure> adviseExport(KeyLoss loss) {
-        var file = "keys-" + loss.before().revision() + ".json";
-        var export = new Cure.ByHand(
-                "Save the keys to a file now, with the certificates or user that your etcdctl needs. The"
-                        + " file has keys and values in base64; the second command lists the keys. Put back what"
-                        + " you need with `etcdctl put`, which needs no outage.",
-                "(umask 077; " + loss.reading() + " --command-timeout=5m -w json > " + file + ")",
-                loss.reading() + " --keys-only");
-        return loss.isInHistory() ? Optional.of(export) : Optional.empty();
+    /// A finding is public, so it names no prefix. The log knows best where the deletion began.
+    private static Optional<Cure> adviseRestoreOfKeys(KeyLoss loss) {
+        var reach = RestoreReach.before(loss).filter(_ -> loss.isAbrupt());
+        if (loss.isInHistory() && reach.filter(RestoreReach::endsAtDeletion).isEmpty()) {
+            return Optional.of(restoreKeys(
+                    loss, "etcd's history.", Long.toString(loss.before().revision())));
+        }
+        return reach.map(found ->
+                restoreKeys(loss, describeSource(found, loss), found.command().object()));
     }
 
-    private static Optional<Cure> adviseRestore(KeyLoss loss) {
-        return RestoreReach.before(loss).filter(_ -> loss.isAbrupt()).map(reach -> {
-            var start = loss.isInHistory() ? "Or restore" : "Restore";
-            var doubt = loss.likelyHasLostKeys(reach) ? "" : " I do not know how many of the deleted keys it has.";
-            if (reach.usesLog()) {
-                return new Cure.Command(
-                        start + " from my change log, up to " + reach.describe()
-                                + ". That stops the cluster, and loses all later writes." + doubt,
+    private static Cure restoreKeys(KeyLoss loss, String source, String when) {
+        var limit = exceedsLimit(loss)
+                ? " One plan takes at most " + MAX_KEYS + " keys, so ask for one prefix at a time."
+                : "";
+        return new Cure.Command(
+                "Bring the keys back from " + source
+                        + " No member stops, and no key is overwritten. `*` means all keys,"
+                        + " also any that were deleted on purpose since. To narrow it, name a prefix instead; `changes`"
+                        + " shows where keys were deleted." + limit,
+                BotCommand.restoreKeys(KeyPattern.ALL, when));
+    }
+
+    private static String describeSource(RestoreReach reach, KeyLoss loss) {
+        var source = reach.usesLog()
+                ? "my change log, at " + reach.describe() + "."
+                : "the last snapshot before the deletion ("
+                        + reach.snapshot().describeAge(loss.seen().at()) + ", revision " + reach.revision() + ").";
+        return source + (loss.likelyHasLostKeys(reach) ? "" : " I do not know how many of the deleted keys it has.");
+    }
+
+    private static boolean exceedsLimit(KeyLoss loss) {
+        return loss.before().keys() - loss.history().now().keys() > MAX_KEYS;
+    }
+
+    private static Optional<Cure> adviseRestoreOfCluster(KeyLoss loss) {
+        return RestoreReach.before(loss)
+                .filter(_ -> loss.isAbrupt() && exceedsLimit(loss))
+                .map(reach -> new Cure.Command(
+                        "Or restore the whole cluster from " + describeSource(reach, loss)
+                                + " That stops the cluster, and loses all later writes.",
                         reach.command(),
-                        Cure.Turn.INSTEAD);
-            }
-            var snapshot = reach.snapshot();
-            var missed = reach.endsAtDeletion() ? 0 : loss.before().revision() - snapshot.revision();
-            var ending = missed == 0
-                    ? "."
-                    : ", including " + Amounts.count(missed, "revision") + " from before the deletion.";
-            var words = start
-                    + " the last snapshot from before the deletion ("
-                    + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
-                    + "). That stops the cluster, and loses all writes since the snapshot"
-                    + ending
-                    + doubt;
-            return new Cure.Command(words, reach.command(), Cure.Turn.INSTEAD);
-        });
+                        Cure.Turn.INSTEAD));
     }
 }
