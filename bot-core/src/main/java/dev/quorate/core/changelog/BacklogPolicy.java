@@ -14,7 +14,7 @@ final class BacklogPolicy {
     private static final long MAX_BYTES = 64L << 20;
 
     /// etcd does not tell the size of a backlog, so it is estimated from the last writes. A few large ones say little.
-    private static final long MIN_SAMPLE_REVISIONS = 100;
+    static final long MIN_SAMPLE_REVISIONS = 100;
 
     private static final long MAX_SAMPLE_REVISIONS = 2000;
 
@@ -44,8 +44,13 @@ final class BacklogPolicy {
     }
 
     void noteBacklog(long revisions) {
+        isGivenUp |= revisions > maxRevisions();
+    }
+
+    /// Returns how far behind a watch may begin.
+    long maxRevisions() {
         var bytesPerRevision = sampleBytes / Math.max(MIN_SAMPLE_REVISIONS, sampleRevisions);
-        isGivenUp |= revisions > MAX_REVISIONS || revisions * bytesPerRevision > MAX_BYTES;
+        return Math.min(MAX_REVISIONS, MAX_BYTES / Math.max(1, bytesPerRevision));
     }
 
     /// A member was asked for the backlog, and not one revision of it has reached the log.

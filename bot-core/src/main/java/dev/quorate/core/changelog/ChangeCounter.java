@@ -1,84 +1,106 @@
 package dev.quorate.core.changelog;
 
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyPrefixes;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Makes a [ChangeSummary], in memory that does not grow with the log.
+/// Makes a [ChangeSummary], in memory that does not grow with the log. Only its deletions are limited to the
+/// wanted keys, so its counts are good only if all keys are wanted.
 public final class ChangeCounter {
     private static final int MAX_SLICES = 12;
-    private static final int MAX_DELETIONS = 3;
 
+    private final KeyPattern wanted;
     private final Instant from;
     private final Instant to;
     private final long sliceSeconds;
     private final KeyPrefixes names = new KeyPrefixes();
     private final Map<String, ChangeSummary.Prefix> prefixes = new HashMap<>();
     private final SortedMap<Long, ChangeSummary.Slice> slices = new TreeMap<>();
-    private final List<MassDeletionFinder.Found> deletions = new ArrayList<>();
+    private List<ChangeSummary.Deletion> deletions = List.of();
+    private long deletionCount;
 
-    public ChangeCounter(Instant from, Instant to) {
+    /// Changes that follow each other without a gap.
+    public interface Changes {
+        Optional<ChangeRecord.Received> next() throws IOException;
+    }
+
+    public ChangeCounter(KeyPattern wanted, Instant from, Instant to) {
+        this.wanted = wanted;
         this.from = from;
         this.to = to;
         sliceSeconds = Math.max(1, Math.ceilDiv(Duration.between(from, to).toSeconds(), MAX_SLICES));
     }
 
-    /// Counts changes that follow each other without a gap.
-    public void count(ChangeLogReader changes) throws IOException {
-        var finder = new MassDeletionFinder();
-        for (var next = changes.nextChange(); next.isPresent(); next = changes.nextChange()) {
+    /// `leased` has the keys that got their lease before these changes. A plain word means that one key if the changes
+    /// have it, and otherwise a prefix.
+    public void count(Changes changes, LeasedKeys leased) throws IOException {
+        var ofPrefix = new DeletionFinder(wanted.asPrefix(), leased, from);
+        var ofKey = new DeletionFinder(wanted, leased, from);
+        var hasKey = false;
+        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
             var at = next.get().at();
-            if (!at.isBefore(from) && !at.isAfter(to)) {
+            if (!at.isAfter(to)) {
                 var change = next.get().change();
                 var fields = KeyValueFields.of(change.stored());
-                finder.add(change, fields, at);
-                count(change, names.findLabel(fields.key()), at);
+                var prefix = names.findLabel(fields.key());
+                var isRestorable = ofPrefix.add(change, fields, prefix, at);
+                if (!wanted.isPrefix()) {
+                    hasKey |= ofKey.add(change, fields, prefix, at) || wanted.matches(fields.name());
+                }
+                if (!at.isBefore(from)) {
+                    count(change, prefix, isRestorable, at);
+                }
             }
         }
-        deletions.addAll(finder.listLargest());
+        var finder = hasKey ? ofKey : ofPrefix;
+        deletions = DeletionFinder.keepNewestAndLargest(deletions, finder.finish());
+        deletionCount += finder.countDeletions();
     }
 
-    private void count(KeyChange change, String prefix, Instant at) {
+    private void count(KeyChange change, String prefix, boolean isRestorable, Instant at) {
         var deleted = change.isDeletion() ? 1 : 0;
         var written = 1 - deleted;
+        var restorable = isRestorable ? 1 : 0;
         prefixes.merge(
                 prefix,
-                new ChangeSummary.Prefix(prefix, written, deleted),
-                (sum, _) -> new ChangeSummary.Prefix(prefix, sum.written() + written, sum.deleted() + deleted));
+                new ChangeSummary.Prefix(prefix, written, restorable, deleted - restorable),
+                ChangeSummary.Prefix::plus);
         var slice = Math.min(MAX_SLICES - 1, Duration.between(from, at).toSeconds() / sliceSeconds);
         var revision = change.revision();
         slices.merge(
                 slice,
-                new ChangeSummary.Slice(from.plusSeconds(slice * sliceSeconds), revision, revision, written, deleted),
+                new ChangeSummary.Slice(
+                        from.plusSeconds(slice * sliceSeconds), revision, revision, written, restorable),
                 (sum, _) -> new ChangeSummary.Slice(
-                        sum.from(), sum.firstRevision(), revision, sum.written() + written, sum.deleted() + deleted));
+                        sum.from(),
+                        sum.firstRevision(),
+                        revision,
+                        sum.written() + written,
+                        sum.deleted() + restorable));
     }
 
     public ChangeSummary toSummary(boolean isComplete) {
+        var order = Comparator.comparingLong(ChangeSummary.Prefix::deleted)
+                .thenComparingLong(one -> one.written() + one.expired())
+                .reversed()
+                .thenComparing(ChangeSummary.Prefix::name);
         return new ChangeSummary(
-                prefixes.values().stream()
-                        .sorted(Comparator.comparingLong((ChangeSummary.Prefix one) -> -one.written() - one.deleted())
-                                .thenComparing(ChangeSummary.Prefix::name))
-                        .toList(),
+                prefixes.values().stream().sorted(order).toList(),
                 List.copyOf(slices.values()),
-                deletions.stream()
-                        .sorted(Comparator.comparingLong(MassDeletionFinder.Found::keys)
-                                .reversed())
-                        .limit(MAX_DELETIONS)
-                        .sorted(Comparator.comparing(MassDeletionFinder.Found::at))
-                        .map(found -> new ChangeSummary.Deletion(
-                                found.before(), found.last(), found.keys(), found.at(), names.findLabel(found.key())))
-                        .toList(),
+                deletions,
+                deletionCount,
                 isComplete);
     }
 }

@@ -1,15 +1,19 @@
 package dev.quorate.core.changelog;
 
+import dev.quorate.core.cluster.KeyPattern;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
-/// How many keys were written and deleted in a span of time. It has no value and no whole key.
+/// How many keys were written and deleted in a span of time, and the deletions that `restore keys` can undo. It has no
+/// value.
 ///
-/// - `prefixes`: the one with the most changes first
+/// - `prefixes`: those with the most keys in such deletions first, and then those with the most changes
 /// - `slices`: equal parts of the time, without those in which nothing changed
-/// - `deletions`: the largest, the oldest first
+/// - `deletions`: the newest and the largest of `deletionCount`, the most important first
 /// - `isComplete`: false if a file was damaged
-public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, List<Deletion> deletions, boolean isComplete) {
+public record ChangeSummary(
+        List<Prefix> prefixes, List<Slice> slices, List<Deletion> deletions, long deletionCount, boolean isComplete) {
 
     public ChangeSummary {
         prefixes = List.copyOf(prefixes);
@@ -17,10 +21,25 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, List<Dele
         deletions = List.copyOf(deletions);
     }
 
-    public record Prefix(String name, long written, long deleted) {}
+    /// `expired` are deleted keys that had a lease. They are not among the `deleted`.
+    public record Prefix(String name, long written, long deleted, long expired) {
+        public Prefix plus(Prefix other) {
+            return new Prefix(name, written + other.written, deleted + other.deleted, expired + other.expired);
+        }
+    }
 
     public record Slice(Instant from, long firstRevision, long lastRevision, long written, long deleted) {}
 
-    /// The number of keys fell by `keys` between the revisions `before` and `last`, many of them under `prefix`.
-    public record Deletion(long before, long last, long keys, Instant at, String prefix) {}
+    /// `count` keys without a lease were deleted. `keys` brings them back from the revision `before`.
+    ///
+    /// - `at`: when it began
+    /// - `names`: the first few of them
+    public record Deletion(long before, long count, Instant at, KeyPattern keys, List<KeyPattern> names) {
+        public static final Comparator<Deletion> NEWEST_FIRST = Comparator.comparing(Deletion::at)
+                .thenComparingLong(Deletion::before)
+                .reversed();
+    }
+
+    /// The summary of etcd's own history after the revision `after`. Its times mean nothing.
+    public record OfHistory(ChangeSummary summary, long after, long last) {}
 }

@@ -6,7 +6,6 @@ import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,15 +29,13 @@ public final class MassDeletionFinder {
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    /// `key` is one of those in the revision that deleted the most.
-    record Found(long before, long last, long keys, Instant at, ByteBuffer key) {}
+    record Found(long before, long last, long keys, Instant at) {}
 
     private final List<Found> ended = new ArrayList<>();
     private Optional<Fall> current = Optional.empty();
     private long fallInRevision;
     private long netFall;
     private long firstShortRevision = Long.MAX_VALUE;
-    private ByteBuffer deletedKey = ByteBuffer.allocate(0);
 
     private static final class Fall {
         private Found deepest;
@@ -64,12 +61,11 @@ public final class MassDeletionFinder {
                     || (step >= MIN_KEYS && largestStep == 1 && deepest.keys() < MIN_KEYS);
         }
 
-        void add(long step, long revision, ByteBuffer key) {
+        void add(long step, long revision) {
             excess = Math.max(0, excess + step);
             keys = Math.max(0, keys + step);
             if (keys > deepest.keys()) {
-                var sample = step >= largestStep ? key : deepest.key();
-                deepest = new Found(deepest.before(), revision, keys, deepest.at(), sample);
+                deepest = new Found(deepest.before(), revision, keys, deepest.at());
                 deepestAt = latestAt;
             }
             largestStep = Math.max(largestStep, step);
@@ -105,7 +101,6 @@ public final class MassDeletionFinder {
     private void count(KeyChange change, KeyValueFields fields) {
         if (change.isDeletion()) {
             fallInRevision++;
-            deletedKey = fields.key();
         } else if (fields.version() == 1) {
             fallInRevision--;
         }
@@ -128,9 +123,9 @@ public final class MassDeletionFinder {
             current = Optional.empty();
         }
         if (current.isEmpty() && step > 0) {
-            current = Optional.of(new Fall(new Found(change.revision() - 1, change.revision(), 0, at, deletedKey)));
+            current = Optional.of(new Fall(new Found(change.revision() - 1, change.revision(), 0, at)));
         }
-        current.ifPresent(fall -> fall.add(step, change.revision(), deletedKey));
+        current.ifPresent(fall -> fall.add(step, change.revision()));
     }
 
     /// The revision that was cut off comes again from its start.

@@ -14,7 +14,7 @@ public final class CommandButton {
     /// Slack's labels have 75 characters, Discord's 80.
     private static final int MAX_LABEL_LENGTH = 75;
 
-    private static final Pattern PLAIN_COMMAND = Pattern.compile("[a-z][\\w.:, -]*");
+    private static final Pattern PLAIN_COMMAND = Pattern.compile("[a-z][\\w.:,/*=+ -]*");
 
     private final String command;
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.KeyPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,8 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
             "no-sync",
             "physical",
             "prefix",
+            "prev-kv",
+            "from-key",
             "keys-only",
             "skip-hash-check",
             "mark-compacted",
@@ -79,6 +82,17 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
     /// Returns the word at this position in lower case, or an empty string.
     String wordAt(int at) {
         return at < words.size() ? words.get(at).toLowerCase(Locale.ROOT).replaceFirst("[?!.,]+$", "") : "";
+    }
+
+    boolean isDeletion() {
+        return Set.of("del", "rm", "rmdir").contains(wordAt(0));
+    }
+
+    /// Returns the keys that its first argument names. With `--from-key` they may have any prefix.
+    Optional<KeyPattern> findKeys() {
+        return words.size() < 2 || flags.containsKey("from-key")
+                ? Optional.empty()
+                : KeysParser.readWord(words.get(1)).map(keys -> flags.containsKey("prefix") ? keys.asPrefix() : keys);
     }
 
     /// Returns the host of the first peer URL. etcd 2 takes that as an argument.

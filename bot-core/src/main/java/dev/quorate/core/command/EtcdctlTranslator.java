@@ -3,13 +3,14 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.BotCommand.Verb;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /// Gives the bot's way to do what a pasted etcdctl command does. It quotes nothing of the paste but a member's id,
-/// name and address.
+/// name and address, and a deleted key.
 record EtcdctlTranslator(FreeTextReplies replies) {
     /// Of several calls, one that changes something is meant: the others only look up its arguments. Returns empty if
     /// no subcommand of etcdctl is named, as in `etcdctl hangs`.
@@ -37,9 +38,9 @@ record EtcdctlTranslator(FreeTextReplies replies) {
             case "defrag" -> Optional.of(replies.offerCommand(BotCommand.DEFRAGMENT));
             case "move-leader" -> Optional.of(offerForMember(Verb.MOVE_LEADER, line.wordAt(1)));
             case "compact", "compaction" -> Optional.of(replies.adviseFreeSpace());
+            case "del", "rm", "rmdir" -> Optional.of(adviseOnDeletion(line));
             case "get",
                     "put",
-                    "del",
                     "txn",
                     "watch",
                     "lease",
@@ -48,12 +49,11 @@ record EtcdctlTranslator(FreeTextReplies replies) {
                     "make-mirror",
                     "ls",
                     "set",
-                    "rm",
                     "mk",
                     "mkdir",
-                    "rmdir",
                     "update" ->
-                Optional.of(replyUnsupported("I have no command for that: I do not show or change your keys."));
+                Optional.of(
+                        replyUnsupported("I have no command for that: I do not show or set the values of your keys."));
             case "user", "role", "auth" ->
                 Optional.of(replyUnsupported("I have no command for that: I do not manage etcd's users and roles."));
             case "check", "downgrade", "migrate", "hashkv", "completion" ->
@@ -61,6 +61,15 @@ record EtcdctlTranslator(FreeTextReplies replies) {
             default ->
                 Optional.of(replies.answer("version")).filter(_ -> line.flags().containsKey("version"));
         };
+    }
+
+    private ParsedCommand adviseOnDeletion(EtcdctlCall line) {
+        var command = BotCommand.changes(line.findKeys().orElse(KeyPattern.ALL)).typed();
+        return replies.advise(
+                RefusalCode.NOT_UNDERSTOOD,
+                "I do not delete keys.",
+                "To get deleted keys back, say `" + replies.appendClusterName(command) + "`.",
+                command);
     }
 
     private ParsedCommand translateMemberCall(EtcdctlCall line) {

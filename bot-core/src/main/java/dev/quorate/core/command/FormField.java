@@ -25,7 +25,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND -> "a command, as you would type it";
             case REASON -> "the reason, which is kept in the audit record";
             case VERSION -> "a version of etcd, as in 3.6";
-            case PERIOD -> "as in 30m, 03:00, or 03:00 to 03:10, in UTC; the last hour if left out";
+            case PERIOD -> "as in 30m, 03:00, or 03:00 to 03:10, in UTC; if left out, an hour, or a day with keys";
             case KEYS -> "a key, or a prefix that ends in / or *";
             case STEP -> "the number of a step";
             case TIME -> "how long, as in 2h or 30m; or off";

@@ -4,6 +4,7 @@ import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.RebootQuestion;
 import java.util.List;
 import java.util.Locale;
@@ -19,12 +20,14 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// What follows in a longer paste is not read.
     private static final int MAX_TEXT_LENGTH = 16_000;
 
-    private static final Pattern ADDRESS_PREFIX = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
+    private static final Pattern ADDRESS_PREFIX =
+            Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/(?![^\\s/]*+/)|please +)");
 
     /// Whoever shouts or asks, or writes a sentence or a script that we do not know, most likely has an incident.
     private static final Pattern URGENCY_SIGNS = Pattern.compile("[!?]|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
-    private static final Pattern CHANGES_WITH_TIME = Pattern.compile("(?i)changes (?:(?:since|from|between) )?\\d");
+    private static final Pattern CHANGES_WITH_ARGUMENT =
+            Pattern.compile("(?i)changes (?:(?:since|from|between) )?(?:\\d|\\S*[/*])");
 
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
@@ -77,7 +80,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var text = sanitize(typed);
         // Any other answer, such as that the cluster is healthy, would pass for a yes, or for "nothing changed".
         if (grammar.findCommand(text).filter(FreeTextParser::asksAboutReboot).isPresent()
-                || CHANGES_WITH_TIME.matcher(text).lookingAt()) {
+                || CHANGES_WITH_ARGUMENT.matcher(text).lookingAt()) {
             return parseCorrected(text, parsed).orElse(parsed);
         }
         var sentence = Sentence.of(text, known);
@@ -86,8 +89,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var botRequests = new BotRequestMatcher(sentence, replies);
         var inquiries = new InquiryMatcher(text, sentence, replies);
         var leadingCommand = grammar.findCommand(text).filter(command -> !command.isQuestion());
+        var deletions = new DeletionMatcher(text, known);
         if (leadingCommand.isPresent()) {
-            return interpretPartialCommand(leadingCommand.get(), text, sentence, replies)
+            var lacksSource =
+                    lower(text).startsWith("restore keys") && !lower(text).contains(" from ");
+            return (lacksSource
+                            ? deletions.match()
+                            : interpretPartialCommand(leadingCommand.get(), text, sentence, replies))
                     .orElse(parsed);
         }
         var questions = new QuestionMatcher(sentence, replies);
@@ -95,6 +103,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var paste = ErrorPaste.of(typed);
         return parseCorrected(text, parsed)
                 .or(() -> inquiries.isHypothetical() ? Optional.empty() : findObjection(text, sentence))
+                .or(() -> isTyped(text, paste) ? deletions.match() : Optional.empty())
                 .or(() -> interpretPaste(text, paste, sentence, replies))
                 .or(inquiries::matchInAnySituation)
                 .or(botRequests::matchMuteOrCall)
@@ -119,6 +128,15 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                         .filter(_ -> questions.isSmallTalk()))
                 .or(() -> guessIntent(text, questions, inquiries))
                 .orElse(parsed);
+    }
+
+    /// A pasted error or alert needs the diagnosis, and a pasted password a warning.
+    private static boolean isTyped(String text, ErrorPaste paste) {
+        return !paste.isKnown()
+                && !PastedErrorMatcher.isAlert(text)
+                && !PastedErrorMatcher.hasErrorSyntax(text)
+                && !PastedErrorMatcher.isLongPaste(text)
+                && !PasswordMasker.wasMasked(text);
     }
 
     private static boolean asksAboutReboot(CommandDefinition command) {
@@ -206,7 +224,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         return command.isDecision() && !(command.meaning() instanceof CommandDefinition.RunControl);
     }
 
-    /// Whether words that nobody addressed to the bot are for it. `logs look fine` only begins like a question. A
+    /// Whether words that nobody addressed to the bot are for it. `logs look fine` and `changes merged` only begin
+    /// like a question. A
     /// mistyped plan, vote or order is answered, because silence would look like acceptance.
     public boolean isMeantForBot(ParsedCommand parsed, String line) {
         return switch (parsed) {
@@ -215,6 +234,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                         && grammar.findCommand(line)
                                 .filter(CommandDefinition::isQuestion)
                                 .isEmpty();
+            case ParsedCommand.ClusterQuestion(ChangesQuestion changes, _, _)
+            when changes.keys().filter(keys -> keys.word().matches("[\\w-]+")).isPresent() -> false;
             case ParsedCommand.ClusterQuestion clusterQuestion ->
                 isIntendedCommand(parsed)
                         && clusterQuestion.member().stream()
@@ -229,6 +250,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _, ParsedCommand.MemberNeeded _ -> false;
             case ParsedCommand.Inquiry inquiry -> mayBeCluster(inquiry.cluster());
+            case ParsedCommand.ClusterQuestion(ChangesQuestion changes, var cluster, _) ->
+                mayBeCluster(cluster) && changes.keys().stream().noneMatch(keys -> isFiller(keys.word()));
             case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
                 mayBeCluster(cluster) && member.stream().allMatch(target -> mayBeMember(lower(target.word())));
             case ParsedCommand.BotQuestion(var kind, var cluster, var word) ->
@@ -250,8 +273,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private boolean isValidArgument(ParsedCommand.QuestionKind kind, String word) {
         return kind == ParsedCommand.QuestionKind.HELP
-                ? !grammar.complete(word).isEmpty()
-                        && !Synonyms.findTerm(word).equals(Optional.of(Synonyms.FILLER_TERM))
+                ? !grammar.complete(word).isEmpty() && !isFiller(word)
                 : !Synonyms.contains(word)
                         && !isHost(word)
                         && known.findCluster(word).isEmpty();
@@ -266,6 +288,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     private boolean mayBeMember(String word) {
         return isHost(word)
                 || !(Synonyms.contains(word) || known.findCluster(word).isPresent());
+    }
+
+    private static boolean isFiller(String word) {
+        return Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER_TERM));
     }
 
     private boolean isHost(String word) {
@@ -330,9 +356,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// grammar's suggestion.
     private Optional<ParsedCommand> parseCorrected(String text, ParsedCommand parsed) {
         var line = CommandWords.of(text.replace('?', ' ')).toLine();
-        var plain = Stream.of(line.split(" ", -1))
-                .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER_TERM)))
-                .collect(Collectors.joining(" "));
+        var plain =
+                Stream.of(line.split(" ", -1)).filter(word -> !isFiller(word)).collect(Collectors.joining(" "));
         var meant = parseWithoutTypos(plain);
         if (meant.isEmpty()) {
             return meant;

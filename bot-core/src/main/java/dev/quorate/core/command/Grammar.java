@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
@@ -49,11 +50,14 @@ public final class Grammar {
             return reject(RefusalCode.INVALID_ARGUMENT, why, "Give a shorter reason.")
                     .withCommandFlag(named.isPresent());
         }
+        if (words.lowerCaseText().matches("(preview )?restore keys?( please| from)?")
+                && words.reason().isEmpty()) {
+            return askForDeletions(Optional.empty(), words);
+        }
         var keys = KeysParser.splitRestore(line);
         if (keys.isPresent() && findCommand(keys.get().line()).isPresent()) {
             return parseRestoreOfKeys(keys.get());
         }
-
         var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
             return sourceless.get();
@@ -62,7 +66,9 @@ public final class Grammar {
             return suggestCommand(words);
         }
         if (named.get().meaning() instanceof CommandDefinition.ClusterQuestion(ChangesQuestion _)) {
-            return ChangesParser.parse(words.dropFirst(1));
+            var split = KeysParser.splitChanges(line);
+            var rest = split.map(found -> CommandWords.of(found.line())).orElse(words);
+            return ChangesParser.parse(split.map(KeysParser.Split::keys), rest.dropFirst(1));
         }
         if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
             return parseRestore(named.get(), words);
@@ -72,13 +78,23 @@ public final class Grammar {
 
     private ParsedCommand parseRestoreOfKeys(KeysParser.Split split) {
         var words = CommandWords.of(split.line());
+        if (words.lowerCaseText().matches("(preview )?restore keys \\S+( from)?")) {
+            return askForDeletions(Optional.of(split.keys()), words);
+        }
         var parsed = parseRestore(findCommand(words).orElseThrow(), words);
-        if (!(parsed instanceof ParsedCommand.PlanRequest(var runbook, var cluster, var others, var reason, var preview))) {
+        if (!(parsed
+                instanceof ParsedCommand.PlanRequest(var runbook, var cluster, var others, var reason, var preview))) {
             return parsed;
         }
         var slots = new HashMap<>(others);
         slots.put("PREFIX", new Ask.ForName(split.keys().word()));
         return new ParsedCommand.PlanRequest(runbook, cluster, slots, reason, preview);
+    }
+
+    /// `restore keys` without a source is answered with the deletions, each of which has the whole command.
+    private static ParsedCommand askForDeletions(Optional<KeyPattern> keys, CommandWords words) {
+        var cluster = words.cluster().filter(Address::isValid).map(ClusterName::new);
+        return new ParsedCommand.ClusterQuestion(ChangesQuestion.ofLastDay(keys), cluster, Optional.empty());
     }
 
     /// The source of a restore may be a moment of several words.

@@ -2,9 +2,11 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.KeyPattern;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Takes a key or a prefix out of a typed line. [CommandWords] would change it: a key keeps its commas and its port, and
+/// Takes a key or a prefix out of a typed line. [CommandWords] would change it: a key keeps its commas and its port,
+/// and
 /// may be any word.
 final class KeysParser {
 
@@ -16,8 +18,17 @@ final class KeysParser {
     /// A key with blanks needs quotes.
     private static final String KEY = "(?:" + QUOTES + "(?<quoted>.+?)" + QUOTES + "(?!\\S)|(?<plain>\\S++))";
 
-    private static final Pattern RESTORE =
-            Pattern.compile("(?is)\\s*+(?<preview>preview\\s++)?+restore\\s++keys?\\s++(?!from\\s++\\d)" + KEY + "(?<rest>.*)");
+    private static final Pattern RESTORE = Pattern.compile(
+            "(?is)\\s*+(?<preview>preview\\s++)?+restore\\s++keys?\\s++(?!from\\s++\\d)" + KEY + "(?<rest>.*)");
+
+    /// The first word of a time, or of another clause.
+    private static final String NO_KEY = "(?:\\d++(?:[:._-]\\S*+|[wdhms][a-z\\d]*+|[ap]m)?+"
+            + "|(?:in|of|for|to|under|since|the|last|past|from|between|after|on|because|minute|hour|day|week|today"
+            + "|tonight|yesterday))(?:_\\S*+)?+[.,?!]?+(?!\\S)";
+
+    private static final Pattern CHANGES =
+            Pattern.compile("(?is)\\s*+changes\\s++(?:(?:under|to|in|of|for)\\s++(?=\\S*/))?+(?:(?=\\S*[/*])|(?!"
+                    + NO_KEY + "))" + KEY + "(?<rest>.*)");
 
     /// `line` is the whole command, with [#PLACEHOLDER] for the key.
     record Split(KeyPattern keys, String line) {}
@@ -30,8 +41,25 @@ final class KeysParser {
         if (!found.matches()) {
             return Optional.empty();
         }
-        var rest = (found.group("preview") == null ? "" : "preview ") + "restore keys " + PLACEHOLDER + found.group("rest");
-        return KeyPattern.parse(found.group(found.group("quoted") == null ? "plain" : "quoted"))
-                .map(keys -> new Split(keys, rest));
+        var rest = (found.group("preview") == null ? "" : "preview ") + "restore keys " + PLACEHOLDER
+                + found.group("rest");
+        return readKey(found).map(keys -> new Split(keys, rest));
+    }
+
+    /// Empty unless the line begins with `changes` and a key. The split line has only what follows the key.
+    static Optional<Split> splitChanges(String line) {
+        var found = CHANGES.matcher(line);
+        return found.matches()
+                ? readKey(found).map(keys -> new Split(keys, "changes" + found.group("rest")))
+                : Optional.empty();
+    }
+
+    private static Optional<KeyPattern> readKey(Matcher found) {
+        return found.group("quoted") == null ? readWord(found.group("plain")) : KeyPattern.parse(found.group("quoted"));
+    }
+
+    /// Leaves out the punctuation of the sentence. A key that ends in it needs quotes or an escape.
+    static Optional<KeyPattern> readWord(String word) {
+        return KeyPattern.parse(word.replaceFirst("[.,?!]{1,3}$", ""));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.database;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -27,7 +28,7 @@ public final class LeasedKeys {
 
     /// Takes in a write or a deletion, and returns whether its key has had a lease.
     public boolean note(KeyValueFields change) {
-        var hash = (sum(new CRC32(), change) << Integer.SIZE) | sum(new CRC32C(), change);
+        var hash = hash(change.key());
         try {
             return (change.lease() != 0 && hashes.add(hash)) || hashes.contains(hash);
         } catch (LongHashSet.FullException _) {
@@ -35,8 +36,13 @@ public final class LeasedKeys {
         }
     }
 
-    private static long sum(Checksum checksum, KeyValueFields change) {
-        checksum.update(change.key().duplicate());
+    /// Stands for a key where its name would take too much memory.
+    public static long hash(ByteBuffer key) {
+        return (sum(new CRC32(), key) << Integer.SIZE) | sum(new CRC32C(), key);
+    }
+
+    private static long sum(Checksum checksum, ByteBuffer key) {
+        checksum.update(key.duplicate());
         return checksum.getValue();
     }
 }

@@ -78,9 +78,7 @@ public record ClusterQuestionHandler(
             throws InterruptedException {
         var question = command.question();
         if (question instanceof ChangesQuestion changes) {
-            var name = cluster.inventory().name();
-            var now = clock.now();
-            sendReport(incoming, question, ChangesReport.of(changes, name, snapshots.get(), now), name, now);
+            answerChanges(incoming, changes, cluster);
             return;
         }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster));
@@ -107,6 +105,19 @@ public record ClusterQuestionHandler(
             question.followUp(member, seen, later, planner)
                     .ifPresent(report -> sendReport(incoming, question, report, later.name(), later.at()));
         }
+    }
+
+    /// The change log needs no observation, so it answers at once while etcd is down.
+    private void answerChanges(IncomingMessage incoming, ChangesQuestion question, ClusterReader cluster)
+            throws InterruptedException {
+        var name = cluster.inventory().name();
+        var now = clock.now();
+        var suffix = rooms.clusters(incoming).size() > 1 ? " on " + name : "";
+        var changes = new ChangesReport(question, name, suffix, snapshots.get());
+        var report = changes.hasLog()
+                ? changes.readLog(now)
+                : changes.readHistory(observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast)));
+        sendReport(incoming, question, report, name, now);
     }
 
     /// Observes as for `health`, so that no other answer knows less about lost data. `focus` are a plan's hosts.
@@ -148,7 +159,7 @@ public record ClusterQuestionHandler(
     private List<CommandButton> buttonsPerCluster(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) {
         var words = command.question().phrase().head()
                 + command.member().map(member -> " " + member).orElse("")
-                + (command.question() instanceof ChangesQuestion changes ? " " + changes.period() : "");
+                + (command.question() instanceof ChangesQuestion changes ? " " + changes.arguments() : "");
         return rooms.buttonsPerCluster(incoming, words.strip());
     }
 }

@@ -4,7 +4,9 @@ import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -293,19 +295,23 @@ final class ChangeLogJob {
         return reading;
     }
 
-    ChangeSummary summarize(Instant from, Instant to) throws IOException {
+    /// The reading begins at a snapshot from before `from`, because a key may have got its lease long before.
+    ChangeSummary summarize(KeyPattern wanted, Instant from, Instant to) throws IOException {
         try (var reading = new ChangeLogReading(log, calls, host.isLeading())) {
             return reading.run(catalog -> {
-                var counter = new ChangeCounter(from, to);
+                var counter = new ChangeCounter(wanted, from, to);
                 for (var stretch : catalog.stretches()) {
-                    var files = stretch
-                            .listFiles(
-                                    stretch.start().revision() + 1,
-                                    stretch.end().revision())
-                            .stream()
-                            .filter(file ->
-                                    !file.to().isBefore(from) && !file.from().isAfter(to));
-                    counter.count(reading.open(files.toList(), stretch.start().revision() + 1));
+                    if (stretch.end().at().isBefore(from)
+                            || stretch.start().at().isAfter(to)) {
+                        continue;
+                    }
+                    var base = stretch.toSpan(false).map(span -> span.findBase(new RestorePoint.AtTime(from)));
+                    var baseRevision = base.map(Snapshot::revision).orElse(0L);
+                    var first = stretch.start().revision() + 1;
+                    var files = stretch.listFiles(first, stretch.end().revision()).stream()
+                            .filter(file -> (!file.to().isBefore(from) || file.last() > baseRevision)
+                                    && !file.from().isAfter(to));
+                    counter.count(reading.open(files.toList(), first)::nextChange, index.readLeasedKeys(base));
                 }
                 return counter.toSummary(reading.problems().isEmpty());
             });

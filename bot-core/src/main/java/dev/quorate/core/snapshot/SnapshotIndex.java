@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
@@ -247,5 +248,17 @@ final class SnapshotIndex {
 
     private Proof toDamagedResult(String why) {
         return new Proof(Proof.Kind.DAMAGED, clock.now(), why);
+    }
+
+    /// A snapshot that cannot be read only makes some expired keys look deleted, so it counts as an empty one.
+    LeasedKeys readLeasedKeys(Optional<Snapshot> snapshot) {
+        try {
+            return snapshot.isPresent()
+                    ? LeasedKeys.in(
+                            ports().folder().path().resolve(snapshot.get().fileName()))
+                    : new LeasedKeys();
+        } catch (IOException _) {
+            return new LeasedKeys();
+        }
     }
 }

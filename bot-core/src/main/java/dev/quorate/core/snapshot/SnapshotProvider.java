@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -30,8 +31,14 @@ public interface SnapshotProvider {
     }
 
     /// Reads the change log, which may take long. The message of an IOException is a clause for people.
-    default ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
+    default ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to)
+            throws IOException {
         throw new IOException("I keep no change log of " + cluster);
+    }
+
+    /// Like `summarizeChanges`, from the history that etcd has not compacted yet.
+    default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
+        throw new IOException("this cluster does not send its changes");
     }
 
     sealed interface Result {

@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
@@ -267,11 +268,19 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
-    public ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
+    public ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to)
+            throws IOException {
         var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
         return changeLog.isPresent()
-                ? changeLog.get().summarize(from, to)
-                : SnapshotProvider.super.summarizeChanges(cluster, from, to);
+                ? changeLog.get().summarize(wanted, from, to)
+                : SnapshotProvider.super.summarizeChanges(cluster, wanted, from, to);
+    }
+
+    @Override
+    public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
+        var known = Objects.requireNonNull(clusters.get(cluster)).known();
+        var leased = known.readLeasedKeys(known.catalogWithoutRecord().latestOnDisk());
+        return known.ports().source().summarizeHistory(wanted, leased, clock);
     }
 
     @Override

@@ -1,13 +1,17 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.HistorySummarizer;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
@@ -18,6 +22,7 @@ import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,6 +94,17 @@ public final class SnapshotSource {
 
     ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(endpoint);
+    }
+
+    /// Asks a follower if one serves, because the member applies no write while it loads its history.
+    ChangeSummary.OfHistory summarizeHistory(KeyPattern wanted, LeasedKeys leased, Clock clock) throws IOException {
+        var member = readEndpoints().stream()
+                .filter(EndpointView.Answered::isServing)
+                .min(Comparator.comparing(
+                        view -> view.status().memberId().equals(view.status().leader())))
+                .orElseThrow(() -> new IOException("no member has a quorum"));
+        var last = ((EndpointView.Current) member.reading()).revision();
+        return new HistorySummarizer(etcd, member.endpoint(), clock).summarize(wanted, last, leased);
     }
 
     CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {

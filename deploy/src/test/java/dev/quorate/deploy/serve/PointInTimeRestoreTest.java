@@ -6,6 +6,7 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.SnapshotProvider;
@@ -74,7 +75,9 @@ final class PointInTimeRestoreTest {
 
     /// Reading the log seals its open file.
     private ChangeSummary summarize() throws IOException {
-        return bot.scheduler().summarizeChanges(LoggingBot.PROD, bot.clock.now().minusSeconds(3600), bot.clock.now());
+        return bot.scheduler()
+                .summarizeChanges(
+                        LoggingBot.PROD, KeyPattern.ALL, bot.clock.now().minusSeconds(3600), bot.clock.now());
     }
 
     private Path lastFileWithChanges() throws IOException {
@@ -105,8 +108,8 @@ final class PointInTimeRestoreTest {
         var summary = summarize();
         assertThat(summary.prefixes())
                 .containsExactly(
-                        new ChangeSummary.Prefix("/shop/orders/", 4000, 4000),
-                        new ChangeSummary.Prefix("/shop/carts/", 8, 0));
+                        new ChangeSummary.Prefix("/shop/orders/", 4000, 4000, 0),
+                        new ChangeSummary.Prefix("/shop/carts/", 8, 0, 0));
         assertThat(summary.deletions())
                 .singleElement()
                 .satisfies(found -> assertThat(found.before()).isEqualTo(before));
@@ -123,6 +126,31 @@ final class PointInTimeRestoreTest {
                 .extracting(ChangeLogState.Deletion::before)
                 .containsExactly(before);
         assertThat(bot.room).isEmpty();
+    }
+
+    @Test
+    void a_lease_from_before_the_snapshot_hides_no_deletion_in_the_log_or_in_the_history() throws Exception {
+        var lease = client.grant(4321);
+        client.write(Map.of("/locks/1", "", "/locks/2", ""), lease, "");
+        startBot();
+        var compacted = write("/shop/", 3);
+        client.compact(compacted);
+        client.write(Map.of(), 0, "/shop/");
+        client.revoke(lease);
+        var last = write("/other/", 150);
+
+        var history = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL);
+
+        assertThat(List.of(history.after(), history.last())).containsExactly(compacted, last);
+        assertThat(List.of(summarize(), history.summary()))
+                .allSatisfy(summary -> assertThat(summary.deletions())
+                        .extracting(one -> one.keys().word() + " from " + one.before())
+                        .containsExactly("/shop/ from " + compacted));
+
+        client.compact(last);
+        var afterwards = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL);
+        assertThat(afterwards.after()).isEqualTo(last);
+        assertThat(afterwards.summary().deletions()).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.contract.S3Server;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -112,7 +113,8 @@ final class RestoreFromS3Test {
         var _ = bot.awaitLogged(client.revision());
         // Reading the log seals its open file.
         var _ = bot.scheduler()
-                .summarizeChanges(LoggingBot.PROD, bot.clock.now().minusSeconds(3600), bot.clock.now());
+                .summarizeChanges(
+                        LoggingBot.PROD, KeyPattern.ALL, bot.clock.now().minusSeconds(3600), bot.clock.now());
         bot.awaitCopies();
         return client.revision();
     }

@@ -7,18 +7,22 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Position;
 import dev.quorate.core.cluster.ChangeLogState.Span;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.intake.ChangesReport;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
@@ -28,16 +32,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChangesTest {
-    private static final Grammar GRAMMAR = new Grammar(List.of());
+    private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
     private static final FreeTextParser PARSER =
             new FreeTextParser(GRAMMAR, new KnownNames(List.of(Scene.NAME), List.of(), () -> false));
-    private static final ChangeSummary NOTHING = new ChangeSummary(List.of(), List.of(), List.of(), true);
+    private static final ChangeSummary NOTHING = new ChangeSummary(List.of(), List.of(), List.of(), 0, true);
 
     /// A log of the last six hours.
     private record Log(ChangeSummary summary) implements SnapshotProvider {
@@ -60,9 +65,34 @@ final class ChangesTest {
         }
 
         @Override
-        public ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) {
+        public ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to) {
             return summary;
         }
+    }
+
+    /// No log, and a history that is compacted up to revision 400.
+    private record History(ChangeSummary summary) implements SnapshotProvider {
+        @Override
+        public Result obtain(ClusterName cluster, String word, Consumer<String> progress) {
+            throw new AssertionError("a question replays nothing");
+        }
+
+        @Override
+        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) {
+            return new ChangeSummary.OfHistory(summary, 400, 1000);
+        }
+    }
+
+    private static ChangesQuestion toQuestion(String line) {
+        return (ChangesQuestion) ((ParsedCommand.ClusterQuestion) hear(line)).question();
+    }
+
+    private static ChangeSummary.Deletion deletion(long before, long count, Instant at, String prefix) {
+        var names = LongStream.range(0, Math.min(3, count))
+                .mapToObj(n -> new KeyPattern(prefix + n, false))
+                .toList();
+        return new ChangeSummary.Deletion(
+                before, count, at, count == 1 ? names.getFirst() : new KeyPattern(prefix, true), names);
     }
 
     private static ParsedCommand hear(String line) {
@@ -70,14 +100,19 @@ final class ChangesTest {
     }
 
     private static String answer(String line, ChangeSummary summary) {
-        var question = (ChangesQuestion) ((ParsedCommand.ClusterQuestion) hear(line)).question();
-        return ChangesReport.of(question, Scene.NAME, new Log(summary), Scene.AT)
+        return new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary))
+                .readLog(Scene.AT)
                 .text();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "changes,changed from 2026-11-22 01:11:40 UTC to 02:11:40",
+        "changes /a/,from 2026-11-21 02:11:40 UTC",
+        "changes /a/ 30m on prod-eu,01:41:40 UTC to 02:11:40",
+        "changes /a/ 02:00 to 02:10,02:00:00 UTC to 02:10:00",
+        "changes last_hour,01:11:40 UTC to 02:11:40",
+        "changes please,01:11:40 UTC to 02:11:40",
+        "changes,from 2026-11-22 01:11:40 UTC to 02:11:40",
         "changes in the last hour?,01:11:40 UTC to 02:11:40",
         "changes 30m on prod-eu,01:41:40 UTC to 02:11:40",
         "changes since 02:00 UTC,02:00:00 UTC to 02:11:40",
@@ -94,7 +129,8 @@ final class ChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"changes 02:00 CET", "changes 3pm", "changes 02:00+01:00", "changes 1234"})
+    @ValueSource(
+            strings = {"changes 02:00 CET", "changes 3pm", "changes 02:00+01:00", "changes 1234", "changes /a/ 3pm"})
     void another_zone_is_refused(String line) {
         assertThat(hear(line))
                 .isInstanceOfSatisfying(
@@ -109,37 +145,99 @@ final class ChangesTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "changes /Shop/a,b/ | /Shop/a\\x2cb/",
+                "changes nodes/10.0.1.1:2379 30m | nodes/10.0.1.1:2379",
+                "changes config/? | config/",
+                "changes app: on prod-eu | app:",
+                "changes under /a/ since 02:00 | /a/",
+                "changes /a/ please | /a/",
+                "changes `a b` | a\\x20b",
+                "changes 2024/ | 2024/",
+                "changes approve | approve",
+                "changes * | *"
+            })
+    void a_key_is_read_as_it_is_typed(String line, String word) {
+        assertThat(toQuestion(line).keys()).map(KeyPattern::word).contains(word);
+    }
+
     @Test
-    void the_answer_ends_with_the_revision_before_the_largest_deletion() {
+    void a_form_takes_a_prefix_and_a_time() {
+        var form = GRAMMAR.listCommandForms().stream()
+                .filter(one -> one.leadingWords().equals("changes"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(toQuestion(form.toCommandText(Map.of("keys", "/my_app/a b/", "period", "02:00 to 02:10")))
+                        .arguments())
+                .isEqualTo("/my_app/a\\x20b/ 02:00 02:10");
+    }
+
+    @Test
+    void a_command_with_a_key_is_a_button_unless_the_key_reads_like_a_decision() {
+        assertThat(CommandButton.of("restore keys /a/b=c+d* from 12 on prod-eu"))
+                .isPresent();
+        assertThat(CommandButton.of("restore keys approve from 12")).isEmpty();
+        assertThat(CommandButton.of("changes abort")).isEmpty();
+    }
+
+    @Test
+    void each_deletion_has_its_own_command() {
         var at = Scene.AT.minusSeconds(600);
         var summary = new ChangeSummary(
                 List.of(
-                        new ChangeSummary.Prefix("/registry/pods/", 12, 4900),
-                        new ChangeSummary.Prefix("/registry/leases/", 700, 30)),
+                        new ChangeSummary.Prefix("/registry/pods/", 12, 4901, 0),
+                        new ChangeSummary.Prefix("/registry/events/", 700, 0, 30)),
                 List.of(
-                        new ChangeSummary.Slice(at.minusSeconds(300), 500, 790, 400, 30),
+                        new ChangeSummary.Slice(at.minusSeconds(300), 500, 790, 400, 1),
                         new ChangeSummary.Slice(at, 791, 1000, 312, 4900)),
                 List.of(
-                        new ChangeSummary.Deletion(720, 721, 30, at.minusSeconds(100), "/registry/leases/"),
-                        new ChangeSummary.Deletion(800, 810, 4900, at.plusSeconds(5), "/registry/pods/")),
+                        deletion(720, 1, at.minusSeconds(100), "/registry/pods/web/web-"),
+                        deletion(800, 4900, at.plusSeconds(5), "/registry/pods/shop/")),
+                2,
                 true);
+        var seen = Scene.of(3)
+                .snapshot(new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/last.db", 1, "ab".repeat(32), 30))
+                .state();
+        var question = toQuestion("changes /registry/pods/");
+        var inHistory = new ChangesReport(question, Scene.NAME, " on prod-eu", new History(summary)).readHistory(seen);
+        var compacted = new ChangesReport(question, Scene.NAME, "", new History(NOTHING)).readHistory(seen);
 
-        Golden.matches("changes", answer("changes", summary) + "\n");
+        Golden.matches(
+                "changes",
+                String.join(
+                                "\n\n",
+                                answer("changes", summary),
+                                answer("changes /registry/pods/", summary),
+                                answer("changes /registry/pods/", NOTHING),
+                                inHistory.text(),
+                                compacted.text())
+                        + "\n");
+        assertThat(inHistory.buttons())
+                .containsExactly(
+                        "restore keys /registry/pods/shop/ from 800", "restore keys /registry/pods/web/web-0 from 720");
     }
 
     /// What does not fit would go into a file, which the whole room sees.
-    @Test
-    void the_longest_answer_fits_one_message() {
-        var name = "/long".repeat(50);
+    @ParameterizedTest
+    @CsvSource({"changes 7d,/long,80", "changes 7d,/a,1", "changes /a/ 7d,/a,1", "changes /a/ 7d,\u00e4,400"})
+    void the_longest_answer_fits_one_message(String line, String part, int parts) {
+        var name = part.repeat(parts);
         var summary = new ChangeSummary(
-                Collections.nCopies(500, new ChangeSummary.Prefix(name, 9_999_999, 9_999_999)),
+                Collections.nCopies(500, new ChangeSummary.Prefix("/long".repeat(50), 9_999_999, 9_999_999, 9_999_999)),
                 Collections.nCopies(
                         12, new ChangeSummary.Slice(Scene.AT, 3_000_000_000L, 3_000_000_001L, 9_999_999, 9_999_999)),
-                Collections.nCopies(
-                        3, new ChangeSummary.Deletion(3_000_000_000L, 3_000_000_001L, 9_999_999, Scene.AT, name)),
+                Collections.nCopies(10, deletion(3_000_000_000L, 9_999_999, Scene.AT, name)),
+                9_999_999,
                 false);
 
-        assertThat(answer("changes 7d", summary)).hasSizeLessThan(2600);
+        var report = new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary)).readLog(Scene.AT);
+
+        assertThat(report.text()).hasSizeLessThan(2300).contains("restore keys ", "To see the other");
+        assertThat(report.rows()).extracting(Report.Row::text).allMatch(text -> text.length() < 650);
     }
 
     @Test
@@ -151,6 +249,7 @@ final class ChangesTest {
                 assertThat(told.audience()).isEqualTo(Notice.Audience.ASKER);
                 assertThat(told.text()).contains("I keep no change log");
             });
+            assertThat(bot.reply("eve", "our keys are gone").text()).contains("only to people who are listed");
             assertThat(bot.reply("eve", "changes").text()).contains("only to people who are listed");
         }
     }

@@ -12,6 +12,7 @@ import dev.quorate.core.command.InformalDecision;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
+import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
@@ -46,7 +47,8 @@ final class PhrasesTest {
                 "phrases-at-night",
                 "phrases-pasted",
                 "phrases-that-mislead",
-                "phrases-of-a-shift"
+                "phrases-of-a-shift",
+                "phrases-of-deleted-keys"
             })
     void each_phrase_keeps_its_meaning(String name) throws IOException {
         var phrases = Files.readAllLines(Path.of("src/test/resources/golden/" + name + ".txt")).stream()
@@ -65,6 +67,9 @@ final class PhrasesTest {
                 .interpret(FreeTextParser.parseCommand(GRAMMAR, typed.replace('\n', ' ')), typed)) {
             case ParsedCommand.ClusterQuestion clusterQuestion ->
                 "answers " + clusterQuestion.question().phrase().head()
+                        + (clusterQuestion.question() instanceof ChangesQuestion changes
+                                ? " " + changes.arguments()
+                                : "")
                         + clusterQuestion.member().map(member -> " " + member).orElse("")
                         + (clusterQuestion.question() instanceof PrefacedQuestion prefaced
                                 ? ", after: " + prefaced.firstLine().apply(SEEN)

@@ -1,0 +1,107 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.history.KeySpace;
+import dev.quorate.core.port.ChangeWatch;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyChange;
+import dev.quorate.core.port.SnapshotReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+
+/// Reads the changes that one member has not compacted yet, as far back as [BacklogPolicy] allows. That takes two
+/// watches: a short one shows how large the changes are.
+public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    /// The history has no times, so the pause between two deletions is measured in revisions.
+    private static final Duration TIME_PER_REVISION = Duration.ofMillis(200);
+    /// In hexadecimal. Any key shows whether a revision can be read.
+    private static final List<String> PROBE_KEYS = List.of("00");
+
+    /// The message of an IOException is a clause for people.
+    public ChangeSummary.OfHistory summarize(KeyPattern wanted, long last, LeasedKeys leased) throws IOException {
+        var policy = new BacklogPolicy();
+        var earliest = Math.max(1, last - policy.maxRevisions());
+        var oldest = etcd.readKeys(endpoint, TIMEOUT, keys -> findOldestRevision(keys, earliest, last))
+                .orElseThrow(() -> new IOException(endpoint + " did not answer"));
+        try (var watch = etcd.openChangeWatch(endpoint)) {
+            var sample = new Backlog(watch, Math.max(oldest, last - BacklogPolicy.MIN_SAMPLE_REVISIONS), last);
+            for (var next = sample.next(); next.isPresent(); next = sample.next()) {
+                policy.sample(next.get().change());
+            }
+        }
+        var after = Math.max(oldest, last - policy.maxRevisions());
+        var counter = new ChangeCounter(wanted, toTime(after), toTime(last));
+        try (var watch = etcd.openChangeWatch(endpoint)) {
+            counter.count(new Backlog(watch, after, last), leased);
+        }
+        return new ChangeSummary.OfHistory(counter.toSummary(true), after, last);
+    }
+
+    private static long findOldestRevision(KeySpace keys, long earliest, long last) {
+        var low = earliest;
+        var high = last;
+        while (low < high) {
+            var middle = low + (high - low) / 2;
+            if (keys.read(PROBE_KEYS, middle) instanceof KeySpace.Lookup.Found) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    private static Instant toTime(long revision) {
+        return Instant.EPOCH.plus(TIME_PER_REVISION.multipliedBy(revision));
+    }
+
+    private final class Backlog implements ChangeCounter.Changes {
+        private final ChangeWatch watch;
+        private final long last;
+        private final Duration deadline = clock.elapsed().plus(TIMEOUT);
+        private final Queue<KeyChange> arrived = new ArrayDeque<>();
+        private long reached;
+
+        Backlog(ChangeWatch watch, long after, long last) throws IOException {
+            this.watch = watch;
+            this.last = last;
+            reached = after;
+            watch.start(after + 1);
+        }
+
+        @Override
+        public Optional<ChangeRecord.Received> next() throws IOException {
+            if (reached >= last) {
+                return Optional.empty();
+            }
+            while (arrived.isEmpty() && !arrived.addAll(watch.poll())) {
+                pause();
+            }
+            var change = arrived.remove();
+            reached = change.endsRevision() ? change.revision() : reached;
+            return Optional.of(new ChangeRecord.Received(change, toTime(change.revision()), true));
+        }
+
+        private void pause() throws IOException {
+            if (clock.elapsed().compareTo(deadline) > 0) {
+                throw new IOException(endpoint + " did not send its history in time");
+            }
+            try {
+                clock.pause(POLL_INTERVAL);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("I am shutting down");
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.quorate.core.command;
+
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.question.ChangesQuestion;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Recognizes that somebody misses keys, and answers with their deletions. A diagnosis would call the cluster healthy.
+///
+/// - `text`: the whole message, because a [Sentence] takes keys apart
+record DeletionMatcher(String text, KnownNames known) {
+    private static final String RESOURCES = "config ?map|secret|deployment|statefulset|daemonset|cronjob";
+    private static final String KEYS =
+            "(?:(?:key|namespace|crd|" + RESOURCES + ")s?|ns|prefix(?:es)?|objects|ingress(?:es)?)";
+    private static final String DELETED = "deleted|removed|wiped|dropped|erased|purged|nuked";
+    /// A few words that do not turn to another subject.
+    private static final String GAP = " (?:(?!(?:@|members?|nodes?|and)\\s)\\S+ ){0,5}";
+
+    private static final Pattern LOSS = Sentence.wholeWords(String.join(
+            "|",
+            "undelete",
+            "(?:" + DELETED + "|missing|kubectl" + GAP + "delete)" + GAP + KEYS,
+            KEYS + GAP + "(?:" + DELETED + "|gone|missing|vanished|disappeared)",
+            "(?:get|bring|put)" + GAP + "(?:" + KEYS + GAP + "back|back" + GAP + KEYS + ")",
+            "(?:" + Sentence.IMPERATIVE_START + "|(?:to|i|we) )(?:restore|recover)" + GAP + KEYS));
+    /// A fault of a member, or of its files.
+    private static final Pattern OTHER_MATTER = Sentence.wholeWords(
+            "(?:tls|ssh|private|ca|cert\\w*(?: and)?) keys?|key (?:files?|pair)|etcd (?:pod|secret|statefulset)s?"
+                    + "|(?:missing|gone) (?:\\S+ )?(?:on|from) @|@ is missing");
+    private static final Pattern ABOUT_PLAN = Sentence.wholeWords("will|wont|would|if|plan");
+
+    private static final Pattern PATH =
+            Pattern.compile("(?i)(?:(?<![^\\s\"'`(\u201c\u2018])(?=/[^/\\s]|\\S+[/*](?![^\\s.,?!\"'`]))"
+                    + "|(?<=\\b(?:under|prefix|key) )[\"'`]?(?=\\S*[/:]))([^\\s\"'`()\u201c\u201d\u2018\u2019]+)");
+    private static final Pattern FILE =
+            Pattern.compile("/(?:var|etc|usr|opt|mnt|home|tmp|data|srv|run|root|dev)(?:/.*)?");
+
+    private static final String NAME =
+            "(?!(?:a|an|the|our|my|whole|entire|wrong|one|that|this|is|was|got|has|by|and|in|on|from|back|with|deleted|gone)(?![\\w-]))([a-z0-9][a-z0-9-]*+)";
+    private static final List<Pattern> NAMESPACES = List.of(
+            Pattern.compile("(?:\\bnamespace|\\bns| -n) [\"'`]?" + NAME),
+            Pattern.compile("\\b(?:the|our|my) [\"'`]?" + NAME + "[\"'`]? namespace\\b"));
+    private static final Pattern RESOURCE = Pattern.compile("\\b(" + RESOURCES + ")s?\\b");
+
+    Optional<ParsedCommand> match() {
+        var path = findPath();
+        var sentence = Sentence.of(path.map(word -> text.replace(word, "keys ")).orElse(text), known);
+        var call = EtcdctlCall.findAll(text).stream()
+                .filter(EtcdctlCall::isDeletion)
+                .findFirst();
+        var missesKeys = sentence.matchesTyped(LOSS)
+                && !sentence.matchesTyped(OTHER_MATTER)
+                && !(sentence.matchesTyped(ABOUT_PLAN) && known.hasOpenRun().getAsBoolean());
+        if (call.isEmpty() && !missesKeys) {
+            return Optional.empty();
+        }
+        var keys = call.isPresent()
+                ? call.get().findKeys()
+                : path.flatMap(KeysParser::readWord).or(this::findKubernetesKeys);
+        return Optional.of(new ParsedCommand.ClusterQuestion(
+                ChangesQuestion.ofLastDay(keys), sentence.cluster(), Optional.empty()));
+    }
+
+    /// What looks like a file counts only after `keys under` or `prefix`.
+    private Optional<String> findPath() {
+        return PATH.matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .filter(word -> !word.contains("://"))
+                .filter(word -> !FILE.matcher(word).matches()
+                        || text.contains("keys under " + word)
+                        || text.contains("prefix " + word))
+                .findFirst();
+    }
+
+    private Optional<KeyPattern> findKubernetesKeys() {
+        var lower = text.toLowerCase(Locale.ROOT);
+        var namespace = NAMESPACES.stream()
+                .flatMap(pattern -> findGroup(pattern, lower).stream())
+                .findFirst();
+        return findGroup(RESOURCE, lower)
+                .map(resource -> resource.replace(" ", "") + "s/"
+                        + namespace.map(name -> name + "/").orElse(""))
+                .or(() -> namespace.map("namespaces/"::concat))
+                .flatMap(rest -> KeyPattern.parse("/registry/" + rest));
+    }
+
+    private static Optional<String> findGroup(Pattern pattern, String words) {
+        return pattern.matcher(words).results().map(found -> found.group(1)).findFirst();
+    }
+}
