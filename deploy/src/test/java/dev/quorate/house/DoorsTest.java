@@ -54,6 +54,7 @@ final class DoorsTest {
             "observe",
             "watch",
             "changelog",
+            "keys",
             "snapshot",
             "recording",
             "runner",

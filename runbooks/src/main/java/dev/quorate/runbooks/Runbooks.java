@@ -17,6 +17,7 @@ import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.grow.AddMembers;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
+import dev.quorate.runbooks.keys.RestoreKeys;
 import dev.quorate.runbooks.move.MoveMember;
 import dev.quorate.runbooks.recover.AcceptDataLoss;
 import dev.quorate.runbooks.recover.RecoverCluster;
@@ -43,6 +44,7 @@ public final class Runbooks {
                 new MoveMember(),
                 new RecoverCluster(),
                 new RestoreCluster(),
+                new RestoreKeys(),
                 new RestartMember(),
                 new RestartMembers(),
                 new SaveBackup(),

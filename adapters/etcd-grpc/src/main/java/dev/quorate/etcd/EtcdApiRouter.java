@@ -17,6 +17,8 @@ import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -226,5 +228,15 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
                 http.readVersion(endpoint, within).map(said -> said.speaksV2Only() ? Generation.V2 : Generation.V3);
         spoken.ifPresent(generation -> apiByEndpoint.put(endpoint, generation));
         return spoken;
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return grpc.openKeyReader(endpoint, NetworkDeadline.of(deadline));
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return grpc.openKeyWriter(via, NetworkDeadline.of(deadline));
     }
 }

@@ -14,6 +14,8 @@ import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -165,5 +167,15 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         executor.close();
         observer.close();
         dialer.close();
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return new GrpcKeyValueReader(endpoint, deadline, dialer, authTokens);
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return new GrpcKeyValueWriter(via, deadline, dialer, authTokens);
     }
 }

@@ -19,21 +19,26 @@ final class GrpcOutcomes {
     private GrpcOutcomes() {}
 
     static CallOutcome of(CallFailure failure, EtcdCall call, Url via, Duration within) {
+        return of(failure, describeCallTarget(call), via, within);
+    }
+
+    /// `target` is what the call is about, as the subject of a sentence.
+    static CallOutcome of(CallFailure failure, String target, Url via, Duration within) {
         if (failure.isDenial()) {
             return mapAccessDenied(failure);
         }
         return switch (failure.code()) {
             case NOT_FOUND ->
-                new Refused(describeCallTarget(call)
+                new Refused(target
                         + " is not in the cluster: it was removed before, or the id is wrong. Ask `members`.");
             case FAILED_PRECONDITION ->
-                mapNotCapable(failure, via).orElseGet(() -> mapPrecondition(failure, call, via));
+                mapNotCapable(failure, via).orElseGet(() -> mapPrecondition(failure, target, via));
             case UNAVAILABLE -> mapNotCapable(failure, via).orElseGet(() -> mapUnavailable(failure, via, within));
             case RESOURCE_EXHAUSTED -> mapExhausted(failure, via);
             case DATA_LOSS ->
                 new Refused("etcd holds corrupt data and refuses changes; find the corrupt member first.");
             case INVALID_ARGUMENT, OUT_OF_RANGE ->
-                new Refused("etcd does not accept " + describeCallTarget(call) + " as an argument"
+                new Refused("etcd does not accept " + target + " as an argument"
                         + quoteMessage(failure) + "; nothing was changed.");
             case UNIMPLEMENTED -> new Refused("The etcd at " + via + " does not know this call; it is older than 3.4.");
             case DEADLINE_EXCEEDED -> timedOut(within);
@@ -89,15 +94,15 @@ final class GrpcOutcomes {
                 : Optional.empty();
     }
 
-    private static CallOutcome mapPrecondition(CallFailure failure, EtcdCall call, Url via) {
+    private static CallOutcome mapPrecondition(CallFailure failure, String target, Url via) {
         if (failure.mentions("in sync with leader")) {
-            return new NotNow(describeCallTarget(call) + " is not in sync with the leader yet.");
+            return new NotNow(target + " is not in sync with the leader yet.");
         }
         if (failure.mentions("can only promote a learner")) {
-            return new Refused(describeCallTarget(call) + " is not a learner, so there is nothing to promote.");
+            return new Refused(target + " is not a learner, so there is nothing to promote.");
         }
         if (failure.mentions("Peer URLs already exists") || failure.mentions("member ID already exist")) {
-            return new Refused(describeCallTarget(call)
+            return new Refused(target
                     + " is already in the cluster. Ask `members` to see whether it is the right one.");
         }
         if (failure.mentions("too many learner members")) {
@@ -110,7 +115,7 @@ final class GrpcOutcomes {
             return new Refused(via + " is not the leader; only the leader's own endpoint moves leadership.");
         }
         if (failure.mentions("bad leader transferee")) {
-            return new Refused(describeCallTarget(call) + " is not a voter of this cluster. Pick a healthy voter.");
+            return new Refused(target + " is not a voter of this cluster. Pick a healthy voter.");
         }
         return new Refused("etcd says that the cluster is not ready for this change" + quoteMessage(failure)
                 + "; nothing was changed.");

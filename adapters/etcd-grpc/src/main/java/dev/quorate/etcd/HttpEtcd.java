@@ -14,6 +14,7 @@ import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
@@ -181,5 +182,10 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     private static String peerUrlsJson(Url peerUrl) {
         return "{\"peerURLs\":[\"" + peerUrl + "\"]}";
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        throw new IOException("etcd 2 keeps no history of its keys");
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.snapshot.IoErrorText;
+import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

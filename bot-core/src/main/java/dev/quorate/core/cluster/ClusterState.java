@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -370,5 +371,14 @@ public record ClusterState(
     @SuppressWarnings("InlineMeSuggester")
     public Picture picture() {
         return Picture.of(this);
+    }
+
+    /// Returns the endpoint of a healthy voter, and the leader's if that is among them.
+    public Optional<Url> findHealthyVoter(ClusterHealth.Clear health) {
+        return health.healthyVoters().stream()
+                .sorted(Comparator.comparing(voter -> !voter.id().equals(health.leader())))
+                .flatMap(voter -> answeringAs(voter.id()).stream())
+                .map(EndpointView::endpoint)
+                .findFirst();
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute; zero if it hardly did while it
 ///   asked the members
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
+/// - `deletedKeys`: what a request to restore keys would bring back
 /// - `ownKeys`: what each member has and another lacks, if they hold different data and their keys were compared
 public record Examination(
         Map<Address, HostExam> hosts,
@@ -22,7 +23,8 @@ public record Examination(
         Duration lostLately,
         ClusterCertificates certificates,
         Optional<Distribution> manager,
-        Map<MemberId, OwnKeys> ownKeys) {
+        Map<MemberId, OwnKeys> ownKeys,
+        Optional<DeletedKeys> deletedKeys) {
 
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
@@ -42,6 +44,18 @@ public record Examination(
             ClusterCertificates certificates,
             Optional<Distribution> manager) {
         this(hosts, endpoints, runs, past, lostLately, certificates, manager, Map.of());
+    }
+
+    public Examination(
+            Map<Address, HostExam> hosts,
+            Map<Url, Vitals> endpoints,
+            List<OpenRun> runs,
+            Past past,
+            Duration lostLately,
+            ClusterCertificates certificates,
+            Optional<Distribution> manager,
+            Map<MemberId, OwnKeys> ownKeys) {
+        this(hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.empty());
     }
 
     public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
@@ -66,37 +80,41 @@ public record Examination(
     }
 
     public Examination with(ClusterCertificates read) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager, ownKeys);
+        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager, ownKeys, deletedKeys);
     }
 
     public Examination managedBy(Optional<Distribution> configured) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys);
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys, deletedKeys);
     }
 
     public Examination withHost(Address host, HostExam read) {
         var all = new HashMap<>(hosts);
         all.put(host, read);
-        return new Examination(all, endpoints, runs, past, lostLately, certificates, manager, ownKeys);
+        return new Examination(all, endpoints, runs, past, lostLately, certificates, manager, ownKeys, deletedKeys);
     }
 
     public Examination withEndpoints(Map<Url, Vitals> read) {
-        return new Examination(hosts, read, runs, past, lostLately, certificates, manager, ownKeys);
+        return new Examination(hosts, read, runs, past, lostLately, certificates, manager, ownKeys, deletedKeys);
     }
 
     public Examination withOwnKeys(Map<MemberId, OwnKeys> found) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, found);
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, found, deletedKeys);
+    }
+
+    public Examination withDeletedKeys(DeletedKeys found) {
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.of(found));
     }
 
     public Examination slowedBy(Duration lost) {
-        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager, ownKeys);
+        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager, ownKeys, deletedKeys);
     }
 
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager, ownKeys);
+        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager, ownKeys, deletedKeys);
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys);
+        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys, deletedKeys);
     }
 
     /// The one run that holds the cluster, if there is one.

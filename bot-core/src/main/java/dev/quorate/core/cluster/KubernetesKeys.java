@@ -15,8 +15,15 @@ public final class KubernetesKeys {
     private static final Set<String> BUILT_IN_NAMESPACES = Set.of("default", "kube-system", "kube-public");
 
     /// An API group, which has a dot, or `services` may stand before the resource.
-    private static final Pattern NAMESPACED_KEY = Pattern.compile(
-            "(/registry|/kubernetes\\.io)/(?:namespaces/([^/]+)|(?:[^/.]+\\.[^/]+/|services/)?+[^/]+/([^/]+)/[^/]+)");
+    private static final String NAMESPACED_PATH =
+            "(?:namespaces/([^/]+)|(?:[^/.]+\\.[^/]+/|services/)?+[^/]+/([^/]+)/[^/]+)";
+
+    private static final Pattern NAMESPACED_KEY = Pattern.compile("(/registry|/kubernetes\\.io)/" + NAMESPACED_PATH);
+
+    private static final Pattern PATH_AFTER_PREFIX = Pattern.compile(NAMESPACED_PATH);
+
+    /// A ConfigMap in a namespace that is called `namespaces` is none.
+    private static final Pattern NAMESPACE_KEY = Pattern.compile("(?!/registry/.+/namespaces/)(.*/)namespaces/[^/]+");
 
     private KubernetesKeys() {}
 
@@ -28,5 +35,21 @@ public final class KubernetesKeys {
                         .filter(name -> !BUILT_IN_NAMESPACES.contains(name))
                         .map(name -> parts.group(1) + "/namespaces/" + name)
                 : Optional.empty();
+    }
+
+    /// Returns the API server's prefix, such as `/registry/`, if this is the key of a namespace.
+    public static Optional<String> findPrefixOfNamespace(String key) {
+        var parts = NAMESPACE_KEY.matcher(key);
+        return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
+    }
+
+    /// Whether this is the key of that namespace, or of an object in it.
+    public static boolean isInNamespace(String key, String namespaceKey) {
+        var prefix = findPrefixOfNamespace(namespaceKey).filter(key::startsWith);
+        if (prefix.isEmpty()) {
+            return false;
+        }
+        var parts = PATH_AFTER_PREFIX.matcher(key.substring(prefix.get().length()));
+        return parts.matches() && namespaceKey.endsWith("/" + Objects.requireNonNullElse(parts.group(1), parts.group(2)));
     }
 }

@@ -90,7 +90,7 @@ public final class DatabaseEditor implements Closeable {
         }
     }
 
-    private static BoltBucket requireBucket(BoltFile bolt, String name) throws IOException {
+    static BoltBucket requireBucket(BoltFile bolt, String name) throws IOException {
         return bolt.findBucket(name)
                 .orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `" + name + "`"));
     }

@@ -10,11 +10,12 @@ public record KubernetesValue(ByteBuffer value) {
     private static final String PROTOBUF_START = "k8s\0";
     private static final String ENCRYPTED_START = "k8s:enc:";
 
-    /// The fields `raw` of `runtime.Unknown`, `metadata` of every object, and `deletionTimestamp` of `ObjectMeta`.
+    /// The fields `raw` of `runtime.Unknown`, `metadata` of every object, and two of `ObjectMeta`.
     private static final int RAW_FIELD = 2;
 
     private static final int METADATA_FIELD = 1;
     private static final int DELETION_TIME_FIELD = 9;
+    private static final int OWNERS_FIELD = 13;
 
     public boolean isObject() {
         return startsWith(PROTOBUF_START) || isEncrypted() || isJsonObject();
@@ -26,14 +27,20 @@ public record KubernetesValue(ByteBuffer value) {
 
     /// Whether its deletion has begun. Kubernetes would complete that as soon as the object is there.
     public boolean isTerminating() {
+        return hasMetadata(DELETION_TIME_FIELD, "\"deletionTimestamp\":\"");
+    }
+
+    public boolean hasOwner() {
+        return hasMetadata(OWNERS_FIELD, "\"ownerReferences\":[{");
+    }
+
+    private boolean hasMetadata(int field, String json) {
         if (startsWith(PROTOBUF_START)) {
             var envelope = value.duplicate().position(value.position() + PROTOBUF_START.length());
             var object = ProtobufFields.of(ProtobufFields.of(envelope).bytes(RAW_FIELD));
-            return ProtobufFields.of(object.bytes(METADATA_FIELD))
-                    .bytes(DELETION_TIME_FIELD)
-                    .hasRemaining();
+            return ProtobufFields.of(object.bytes(METADATA_FIELD)).bytes(field).hasRemaining();
         }
-        return isJsonObject() && hasJsonDeletionTime();
+        return isJsonObject() && hasJsonMetadata(json);
     }
 
     /// The API server writes JSON without blanks. The first key is `apiVersion` for a custom resource, and else `kind`.
@@ -42,7 +49,7 @@ public record KubernetesValue(ByteBuffer value) {
     }
 
     /// Only the object's own metadata counts, and not that of a template inside it.
-    private boolean hasJsonDeletionTime() {
+    private boolean hasJsonMetadata(String field) {
         var json = StandardCharsets.ISO_8859_1.decode(value.duplicate()).toString();
         var depth = 0;
         var isInMetadata = false;
@@ -56,7 +63,7 @@ public record KubernetesValue(ByteBuffer value) {
             } else if (next == '"') {
                 if (depth == 1) {
                     isInMetadata = json.startsWith("\"metadata\":{", at);
-                } else if (depth == 2 && isInMetadata && json.startsWith("\"deletionTimestamp\":\"", at)) {
+                } else if (depth == 2 && isInMetadata && json.startsWith(field, at)) {
                     return true;
                 }
                 at = findEndOfString(json, at);

@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.EarlierDenials;
+import dev.quorate.core.planning.KeyRequestReader;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.Clock;
@@ -42,6 +43,7 @@ import dev.quorate.core.watch.Watch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +66,7 @@ public record PlanRequestHandler(
 
     void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
         var person = people.findByAccount(incoming.account());
-        if (person.isEmpty() && !planRequest.preview()) {
+        if (person.isEmpty() && (!planRequest.preview() || KeyRequestReader.isNeededFor(planRequest))) {
             notifier.refuseToAsker(incoming, CommandRefusals.unknownAccount(incoming.account()));
             return;
         }
@@ -88,7 +90,7 @@ public record PlanRequestHandler(
             return;
         }
         var attempt = plan(
-                withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
+                incoming, withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
         var question = askAboutLatest(planRequest, supplied, attempt.seen());
         if (question.isPresent()) {
             // The advisor would take out the command that it does not prefer.
@@ -105,25 +107,34 @@ public record PlanRequestHandler(
                         attempt.seen(),
                         person.isPresent());
             case Plan plan
-            when planRequest.preview() ->
+            when planRequest.preview() -> {
+                attempt.keyNames()
+                        .map(names -> new Notice.Reported("", names.toBeContinued(), Notice.Audience.ASKER))
+                        .ifPresent(names -> notifier.tell(incoming.place(), names));
                 preview(incoming, denials.addTo(plan, incoming.text()), queue, attempt.seen());
+            }
             case Plan plan -> propose(incoming, denials.addTo(plan, incoming.text()), queue);
         }
     }
 
     /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
-    /// nothing. A script takes the first answer for the last, so it is told no progress.
+    /// nothing.
     private SnapshotProvider.Result obtainSnapshot(
             IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, ClusterName cluster, boolean isKnown)
             throws InterruptedException {
         if (!(planRequest.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
             return new SnapshotProvider.Ready(List.of());
         }
-        return snapshots.get().obtain(cluster, word, text -> {
+        return snapshots.get().obtain(cluster, word, progressFor(incoming));
+    }
+
+    /// A script takes the first answer for the last, so it is told no progress.
+    private Consumer<String> progressFor(IncomingMessage incoming) {
+        return text -> {
             if (!notifier.isLive(incoming.place())) {
                 notifier.answerInRoom(incoming, text);
             }
-        });
+        };
     }
 
     /// The observation may show a loss that nobody knew of when the file for `latest` was prepared.
@@ -197,7 +208,7 @@ public record PlanRequestHandler(
         notifier.tell(incoming.place(), new Notice.Refused(completed, Notice.Audience.ROOM, findings));
     }
 
-    private RequestPlanner.Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
+    private RequestPlanner.Attempt plan(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
             throws InterruptedException {
         var planner = new RequestPlanner(planning, queue.cluster(), store.disk(), clock);
         var seen = planner.observe(planRequest);
@@ -214,7 +225,12 @@ public record PlanRequestHandler(
             // After a compaction or the loss of the disks, only the watch may know that keys were deleted.
             withPast = withPast.with(withPast.exam().after(watch.past(queue.name())));
         }
-        return planner.plan(planRequest, asker, seen, watch.addHostReadings(withPast));
+        var keys = new KeyRequestReader(snapshots.get(), queue.cluster(), watch);
+        return switch (keys.read(planRequest, watch.addHostReadings(withPast), progressFor(incoming))) {
+            case KeyRequestReader.Refused(var refusal) -> new RequestPlanner.Attempt(refusal, withPast);
+            case KeyRequestReader.Read(var complete, var names) ->
+                planner.plan(planRequest, asker, seen, complete).withKeyNames(names);
+        };
     }
 
     private void preview(IncomingMessage incoming, Plan plan, RunQueue queue, ClusterState seen) {

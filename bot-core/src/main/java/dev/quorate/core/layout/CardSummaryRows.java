@@ -94,6 +94,8 @@ record CardSummaryRows(Card card) {
         findRemark(Remark.Kind.MILDER)
                 .ifPresent(cure ->
                         rows.add(new CardRow("Milder cure", Line.fromProse(cure.words())).quoting(List.of(cure))));
+        findRemark(Remark.Kind.KEYS)
+                .ifPresent(keys -> rows.add(new CardRow("Keys", Line.fromProse(keys.words())).quoting(List.of(keys))));
         rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());

@@ -106,6 +106,9 @@ record PlanRiskText(Plan plan) {
         if (describeLoss("").isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
             return Optional.empty();
         }
+        if (plan.actions(Action.RestoreKeys.class).findAny().isPresent()) {
+            return Optional.of("No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");
+        }
         return plan.actions(Action.Compact.class).findAny().isPresent()
                 ? Optional.of("Every key keeps its current value.")
                 : Optional.of("The cluster keeps its data.").filter(_ -> !remarks.has(Remark.Kind.WARNING));

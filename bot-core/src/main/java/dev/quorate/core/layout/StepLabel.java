@@ -69,6 +69,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.DisarmCorrupt _ -> withoutHost("Clear the alarm CORRUPT", StepRole.TIDY);
             case Action.DisarmAlarms _ -> withoutHost("Clear the alarms", StepRole.TIDY);
             case Action.DisarmNoSpace _ -> withoutHost("Clear the alarm NOSPACE", StepRole.DISARM);
+            case Action.OnKeys _ -> withoutHost(step.title(), StepRole.REPAIR);
             case Action.Compact compact ->
                 withoutHost("Compact " + compact.endpoint().host(), StepRole.COMPACT);
             case Action.Defragment one ->

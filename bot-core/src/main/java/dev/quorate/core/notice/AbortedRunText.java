@@ -9,6 +9,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,11 @@ public final class AbortedRunText {
                 : hosts;
         return StoppedHostsText.describeStoppedKubelets(progress)
                 + (stepsNotUndone(progress).isEmpty() ? "" : work);
+    }
+
+    /// Like the other one, but says what the undo has answered about keys: clients may have changed some, which stay.
+    public static String describeAfterAbort(RunProgress progress, List<RunEntry> entries, Set<Address> stopped) {
+        return KeyResultText.of(progress, entries).orElseGet(() -> describeAfterAbort(progress, stopped));
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place. `stopped` are

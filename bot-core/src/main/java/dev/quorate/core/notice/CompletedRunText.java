@@ -47,7 +47,7 @@ public final class CompletedRunText {
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
                 plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + "."
-                        + DefragmentResultText.of(plan, entries) + quorum + describeComparison(progress),
+                        + KeyResultText.of(progress, entries).map(" "::concat).orElse("") + DefragmentResultText.of(plan, entries) + quorum + describeComparison(progress),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)

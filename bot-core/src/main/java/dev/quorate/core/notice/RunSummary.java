@@ -48,7 +48,8 @@ public record RunSummary(RunProgress run) {
     }
 
     private String describeResult() {
-        var result = run.state() == RunState.DONE && !DefragmentResultText.appliesTo(run.plan())
+        var hasOwnResult = DefragmentResultText.appliesTo(run.plan()) || KeyResultText.appliesTo(run.plan());
+        var result = run.state() == RunState.DONE && !hasOwnResult
                 ? run.quorum().words() + "." + CompletedRunText.describeComparison(run)
                 : splitLastStatus().getFirst();
         return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();

@@ -16,6 +16,8 @@ final class StepResultText {
         return switch (action) {
             case Action.Look _ -> Optional.empty();
             case Action.OnCluster call -> Optional.of(describeCall(call, members));
+            case Action.RestoreKeys _ -> Optional.of("Restored the keys that were absent");
+            case Action.RemoveRestoredKeys _ -> Optional.of("Deleted the restored keys that nobody had changed");
             case Action.OnHost work -> Optional.of(describeWork(work) + " on " + work.host());
         };
     }

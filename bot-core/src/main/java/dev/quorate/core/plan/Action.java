@@ -178,6 +178,25 @@ public sealed interface Action {
         }
     }
 
+    /// Transactions for the keys in a file on the bot's disk, which must have this checksum. Each of these actions keeps
+    /// a journal, and goes on from there when it is sent again.
+    sealed interface OnKeys extends Action {
+        String path();
+
+        String sha256();
+
+        @Override
+        default Effects effects() {
+            return Effects.ofLeaderCall(new Change.None());
+        }
+    }
+
+    /// Create each of the file's keys that is absent at that instant. `keys` is their number.
+    record RestoreKeys(String path, String sha256, int keys) implements OnKeys {}
+
+    /// Undoes RestoreKeys: deletes each key whose last change is that write.
+    record RemoveRestoredKeys(String path, String sha256) implements OnKeys {}
+
     /// A command on a host over SSH, or a change of a pod.
     sealed interface OnHost extends Action
             permits PodAction,

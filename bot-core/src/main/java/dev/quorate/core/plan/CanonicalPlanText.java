@@ -68,7 +68,7 @@ final class CanonicalPlanText {
             }
             case HostCheck.RestartsFromLog restarts -> appendSettings(restarts.settings());
             case RecoveryCheck.StartedWith started -> appendSettings(started.settings());
-            case SpaceCheck _, CertificateCheck _, PodCheck _, VolumeCheck _ -> {}
+            case SpaceCheck _, KeyCheck _, CertificateCheck _, PodCheck _, VolumeCheck _ -> {}
             case Check.Anything _,
                     CureCheck _,
                     RestartCheck _,

@@ -15,6 +15,7 @@ public sealed interface Check
                 CureCheck,
                 DataCheck,
                 HostCheck,
+                KeyCheck,
                 PodCheck,
                 RecoveryCheck,
                 RestartCheck,

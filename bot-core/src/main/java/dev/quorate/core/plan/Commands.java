@@ -103,6 +103,12 @@ public final class Commands {
             case Action.AddVoter(var url) -> List.of(etcdctl.memberAddCommand("NEW", url));
             case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.memberUpdateCommand(id, url));
             case Action.Promote(var url) -> List.of(etcdctl.command("member promote " + etcdctl.lookUpId(url)));
+            case Action.RestoreKeys(var path, var sha256, _) ->
+                List.of(
+                        "# for each key in " + path + " (sha256 " + sha256 + "), in a transaction:",
+                        "# if mod(KEY) = 0, then put KEY VALUE");
+            case Action.RemoveRestoredKeys _ ->
+                List.of("# for each key that was written: if mod(KEY) is still that write, then del KEY");
             case Action.Compact(var at, var revision) ->
                 List.of(new EtcdctlCommands(at, etcdctl.generation())
                         .command("--command-timeout=30m compaction --physical " + revision));

@@ -40,5 +40,7 @@ public enum Detail {
     /// Without a quorum, where the log of each member ends, also while it runs.
     ELECTION,
     /// For a step: the log of the pod that it works on.
-    POD_LOG
+    POD_LOG,
+    /// For planning: the keys that the request names, as they were and as they are.
+    DELETED_KEYS
 }

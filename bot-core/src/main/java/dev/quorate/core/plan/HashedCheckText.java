@@ -14,7 +14,7 @@ final class HashedCheckText {
             case DataCheck data -> of(data);
             case HostCheck host -> of(host);
             case RecoveryCheck recovery -> of(recovery);
-            case SpaceCheck _ -> "";
+            case SpaceCheck _, KeyCheck _ -> "";
             case RestartCheck _ -> "";
             case CureCheck _ -> "";
             case CertificateCheck _ -> "";

@@ -195,6 +195,8 @@ final class PastedScript {
         return switch (step.action()) {
             // Quorate takes back what the command writes in place, until it has checked that.
             case Action.RenewWithCommand _, PodAction _ -> false;
+            // The values are in a file on the bot's machine.
+            case Action.OnKeys _ -> false;
             // systemctl cannot do this for a quadlet.
             case Action.Disable _, Action.Enable _ -> !isGenerated;
             case Action _ -> !(step.after() instanceof RecoveryCheck.SelfPromoted);

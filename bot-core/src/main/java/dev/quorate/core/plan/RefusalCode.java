@@ -73,6 +73,8 @@ public enum RefusalCode {
     /// The command does not apply to a learner, a voter, the leader or a proxy.
     WRONG_MEMBER_ROLE,
     ALARM_RAISED,
+    /// The change would fill a database up to its quota.
+    QUOTA_EXCEEDED,
     UNSUPPORTED_VERSION,
 
     // Data

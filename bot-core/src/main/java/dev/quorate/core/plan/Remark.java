@@ -52,7 +52,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// The rebuilt cluster will still lack the data that was lost, so this run does not close the break.
         LOSS_STAYS_OPEN(WARNING_LABEL),
         /// `host` is the DNS name of a pod, and the plan calls such pods by their own names. The card leaves it out.
-        POD_NAMES("");
+        POD_NAMES(""),
+        /// The keys that a plan brings back, and those that it leaves out. The card shows that first.
+        KEYS("");
 
         private final String label;
 

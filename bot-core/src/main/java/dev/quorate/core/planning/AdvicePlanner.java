@@ -66,7 +66,8 @@ final class AdvicePlanner implements Planner {
         var lacksFacts = reader.isEmpty()
                 && (runbook.details().contains(Detail.USAGE)
                         || runbook.details().contains(Detail.RENEWAL));
-        return !printsCommands && !lacksFacts;
+        // Only a person's request has the keys copied.
+        return !printsCommands && !lacksFacts && !runbook.details().contains(Detail.DELETED_KEYS);
     }
 
     private Optional<Planned> tryPlan(Runbook runbook, BotCommand command, ClusterState seen) {

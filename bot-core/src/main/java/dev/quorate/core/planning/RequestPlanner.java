@@ -2,6 +2,7 @@ package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.PreflightRunner;
@@ -23,7 +24,17 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
     private static final Duration CREDENTIALS_DEADLINE = Duration.ofSeconds(5);
 
     /// `seen` is the observation with all that was read for the runbook.
-    public record Attempt(Planned planned, ClusterState seen) {}
+    /// `keyNames` are confidential.
+    public record Attempt(Planned planned, ClusterState seen, Optional<Report> keyNames) {
+
+        public Attempt(Planned planned, ClusterState seen) {
+            this(planned, seen, Optional.empty());
+        }
+
+        public Attempt withKeyNames(Optional<Report> names) {
+            return new Attempt(planned, seen, names);
+        }
+    }
 
     public ClusterState observe(ParsedCommand.PlanRequest planRequest) throws InterruptedException {
         return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.findRunbook(planRequest)));

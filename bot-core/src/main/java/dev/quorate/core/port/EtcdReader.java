@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,4 +70,7 @@ public interface EtcdReader {
 
     /// Reads the last change in one of those files.
     Optional<StoredChange> readLastChange(Snapshot snapshot);
+
+    /// Connects for reads of keys and values, each with this deadline.
+    KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException;
 }

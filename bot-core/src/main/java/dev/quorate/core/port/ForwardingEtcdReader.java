@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,5 +75,10 @@ public interface ForwardingEtcdReader extends EtcdReader {
     @Override
     default boolean isIntact(Snapshot snapshot) {
         return etcd().isIntact(snapshot);
+    }
+
+    @Override
+    default KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return etcd().openKeyReader(endpoint, deadline);
     }
 }

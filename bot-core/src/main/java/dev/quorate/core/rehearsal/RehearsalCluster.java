@@ -27,6 +27,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.WalResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -236,5 +237,10 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     /// Carries out an action that has reached a host.
     CallOutcome deliverAction(Supplier<CallOutcome> action, Duration deadline) {
         return action.get();
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        throw new IOException("the simulated cluster has no values");
     }
 }

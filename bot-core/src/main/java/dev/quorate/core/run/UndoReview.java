@@ -115,6 +115,8 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
                     Action.RemoveDropIn _,
                     Action.RemoveSettings _,
                     Action.DiscardCertificates _ -> new Harmless();
+            // etcd itself compares each key, and deletes none that a client has changed.
+            case Action.OnKeys _ -> new Harmless();
             // No built-in runbook has these as an undo. The guards of a step apply to them.
             case Action.Look _, Action.OnCluster _, Action.OnHost _ -> new Harmless();
         };

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.keys.KeyRestorer;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
@@ -17,9 +18,12 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.HostPort.ActionResult;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The only holder of the ports that change one cluster and its hosts. It never hands them out. Each method that uses
 /// them takes a [Permit], and refuses what is not a step of that plan, the undo of a step, or a [Safeguard].
@@ -60,7 +64,7 @@ public final class ClusterPorts {
 
     /// Executes the action once. `seen` gives the ids of members and the leader's endpoint. The result includes the
     /// host's state right after the action, if the plan has that host in its focus. `saving` receives the progress
-    /// of a snapshot's download.
+    /// of a snapshot's download, and can end that or the writing of keys.
     ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
         var plan = permit.plan();
         require(permit, Safeguard.covers(plan, action), action.getClass().getSimpleName());
@@ -74,6 +78,7 @@ public final class ClusterPorts {
                         .orElseGet(() -> ActionResult.withoutView(hosts.execute(onHost, deadline)));
             case Action.OnCluster onCluster ->
                 ActionResult.withoutView(callEtcd(onCluster, plan, seen, deadline, saving));
+            case Action.OnKeys onKeys -> ActionResult.withoutView(changeKeys(onKeys, seen, saving));
         };
     }
 
@@ -87,6 +92,19 @@ public final class ClusterPorts {
         var cluster = reader.inventory().name();
         if (!isCovered || !permit.plan().ask().cluster().equals(cluster)) {
             throw new ActionNotPermittedException(what + " in " + cluster, permit);
+        }
+    }
+
+    private CallOutcome changeKeys(Action.OnKeys action, ClusterState seen, TransferListener listener) {
+        var via = seen.health() instanceof ClusterHealth.Clear health ? seen.findHealthyVoter(health) : Optional.<Url>empty();
+        if (via.isEmpty()) {
+            return new CallOutcome.NotNow("No healthy voter answers me.");
+        }
+        var deadline = ElectionTimeout.longestOn(seen.hosts()).callDeadline();
+        try (var writer = etcd.openKeyWriter(reader.names().urlToDial(via.get()), deadline)) {
+            return KeyRestorer.execute(action, writer, () -> listener.shouldContinue(0));
+        } catch (IOException e) {
+            return new CallOutcome.NotNow(IoErrorText.describe(e) + ".");
         }
     }
 

@@ -53,7 +53,7 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
                         .findFirst()
                         .<Change>map(voter -> new Change.Stop(voter.id()))
                         .orElse(new Change.None());
-            case Action.Look _, Action.OnCluster _, Action.OnHost _ -> action.change();
+            case Action.Look _, Action.OnCluster _, Action.OnKeys _, Action.OnHost _ -> action.change();
         };
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeLogStorage;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

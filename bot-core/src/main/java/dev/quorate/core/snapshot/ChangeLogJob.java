@@ -7,8 +7,10 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -273,6 +275,18 @@ final class ChangeLogJob {
             return fetcher.refusal(
                     "I cannot read the change log: " + IoErrorText.describe(e) + ".",
                     "Fix that and ask again, or name one of the snapshots that `snapshots` lists.");
+        }
+    }
+
+    /// Empty if the log does not reach this point.
+    <T> Optional<T> readKeys(RestorePoint point, Consumer<String> progress, PastKeys.Reading<T> work) throws IOException {
+        try (var reading = startReading(true)) {
+            return reading.run(catalog -> {
+                var keys = restorer.openKeys(reading, catalog, point, progress);
+                return keys.isPresent() ? Optional.of(work.read(keys.get())) : Optional.empty();
+            });
+        } finally {
+            log.forgetListing();
         }
     }
 

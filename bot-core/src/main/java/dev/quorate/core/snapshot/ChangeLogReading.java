@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

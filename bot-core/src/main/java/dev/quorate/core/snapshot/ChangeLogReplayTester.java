@@ -11,6 +11,7 @@ import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
+import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

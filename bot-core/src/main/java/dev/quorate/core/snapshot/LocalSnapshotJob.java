@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

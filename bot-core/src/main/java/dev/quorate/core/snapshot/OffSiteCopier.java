@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -3,6 +3,7 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.security.MessageDigest;

@@ -14,9 +14,11 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -113,13 +115,39 @@ final class PointInTimeRestorer {
         }
     }
 
+    static Optional<SnapshotProvider.Failed> refuseFuture(RestorePoint point, Instant now, SnapshotFetcher fetcher) {
+        if (!(point instanceof RestorePoint.AtTime(var time)) || !time.isAfter(now)) {
+            return Optional.empty();
+        }
+        return Optional.of(fetcher.refusal(
+                Utc.day(time) + " is in the future. I read times in UTC, and it is now " + Utc.clock(now) + ".",
+                "Ask again with the time in UTC. For an earlier day add the date, as in `"
+                        + time.minus(Duration.ofDays(1)) + "`."));
+    }
+
+    /// Opens the keys of a moment without making a snapshot of it. Empty if the log does not reach it.
+    Optional<PastKeys> openKeys(
+            ChangeLogReading reading, ChangeLogCatalog catalog, RestorePoint point, Consumer<String> progress)
+            throws IOException {
+        var stretches = findStretches(catalog, point);
+        if (stretches.isEmpty()) {
+            return Optional.empty();
+        }
+        if (point instanceof RestorePoint.AtRevision(var revision) && isAmbiguous(reading, stretches, revision)) {
+            throw PastKeysFinder.toException(refuseAmbiguous(reading, stretches, revision));
+        }
+
+        var target = findTarget(reading, stretches.getLast(), point);
+        var base = findBase(reading, target, progress);
+        var source = new LoggedKeySource(
+                reading, target.stretch(), Path.of(base.file().path()), base.revision(), target.revision());
+        return Optional.of(new PastKeys(target.revision(), "my change log", target.remarks(), source));
+    }
+
     SnapshotProvider.Result obtain(ChangeLogReading reading, RestorePoint point, Consumer<String> progress) {
-        var now = index.clock().now();
-        if (point instanceof RestorePoint.AtTime(var time) && time.isAfter(now)) {
-            return fetcher.refusal(
-                    Utc.day(time) + " is in the future. I read times in UTC, and it is now " + Utc.clock(now) + ".",
-                    "Ask again with the time in UTC. For an earlier day add the date, as in `"
-                            + time.minus(Duration.ofDays(1)) + "`.");
+        var future = refuseFuture(point, index.clock().now(), fetcher);
+        if (future.isPresent()) {
+            return future.get();
         }
         try {
             return reading.run(catalog -> {
@@ -187,7 +215,7 @@ final class PointInTimeRestorer {
         return changes.size() > 1;
     }
 
-    private SnapshotProvider.Result refuseAmbiguous(
+    private SnapshotProvider.Failed refuseAmbiguous(
             ChangeLogReading reading, List<ChangeLogCatalog.Stretch> found, long revision) throws IOException {
         var times = new ArrayList<String>();
         for (var stretch : found) {
@@ -271,10 +299,19 @@ final class PointInTimeRestorer {
                 remarks);
     }
 
-    /// If the nearest snapshot is unusable, an older one leads to the same data.
     private SnapshotProvider.Result replay(
             ChangeLogReading reading, ChangeLogCatalog catalog, Target target, Consumer<String> progress)
             throws IOException {
+        var base = findBase(reading, target, progress);
+        var made = base.revision() == target.revision()
+                ? new Made(base.file().fileName(), Duration.ZERO, List.of(describeUnchanged(catalog, target)))
+                : make(reading, target, base.file(), base.revision(), progress);
+        var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
+        return new SnapshotProvider.Ready(withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
+    }
+
+    /// If the nearest snapshot is unusable, an older one leads to the same data.
+    private Base findBase(ChangeLogReading reading, Target target, Consumer<String> progress) throws IOException {
         var failure = new IOException("my oldest snapshot for it is later than revision " + target.revision());
         var bases = target.stretch().bases().stream()
                 .filter(one -> one.revision() <= target.revision())
@@ -283,23 +320,16 @@ final class PointInTimeRestorer {
                 .limit(3)
                 .toList();
         for (var listed : bases) {
-            Optional<Base> base;
             try {
-                base = openBase(reading, target, listed, progress);
+                var base = openBase(reading, target, listed, progress);
+                if (base.isPresent()) {
+                    return base.get();
+                }
             } catch (ChangeLogReading.FileUnusable | Cancellation.Preempted e) {
                 throw e;
             } catch (IOException e) {
                 LOG.warn("no replay from {}: {}", listed.fileName(), IoErrorText.describe(e));
                 failure = e;
-                continue;
-            }
-            if (base.isPresent()) {
-                var made = base.get().revision() == target.revision()
-                        ? new Made(listed.fileName(), Duration.ZERO, List.of(describeUnchanged(catalog, target)))
-                        : make(reading, target, base.get().file(), base.get().revision(), progress);
-                var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
-                return new SnapshotProvider.Ready(
-                        withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
             }
         }
         throw failure;

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.time.Duration;
@@ -175,11 +176,11 @@ final class SnapshotFetcher {
         };
     }
 
-    SnapshotProvider.Result refusal(String why, String instead) {
+    SnapshotProvider.Failed refusal(String why, String instead) {
         return refusal(why, Remedy.byHand(instead));
     }
 
-    SnapshotProvider.Result refusal(String why, Remedy instead) {
+    SnapshotProvider.Failed refusal(String why, Remedy instead) {
         return new SnapshotProvider.Failed(new Refusal(
                 RefusalCode.SNAPSHOT_UNUSABLE, "I did not plan to restore " + ports.cluster() + ".", why, instead));
     }

@@ -1,17 +1,22 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
 public interface SnapshotProvider {
@@ -40,6 +45,23 @@ public interface SnapshotProvider {
     default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
         throw new IOException("this cluster does not send its changes");
     }
+
+    /// Copies the keys that a request would bring back, which may take long.
+    default KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request) throws IOException {
+        throw new IOException("I have no folder for the snapshots of " + cluster);
+    }
+
+    /// - `when`: a file name, `latest`, or a moment
+    /// - `cluster`: the id of the cluster that `etcd` is connected to
+    /// - `revisionAt`: the last revision that the watch has noted by a time
+    /// - `progress`: is told if the work may take long
+    record KeyRequest(
+            KeyPattern keys,
+            String when,
+            ClusterId cluster,
+            KeyValueReader etcd,
+            Function<Instant, Optional<ChangeLogState.Position>> revisionAt,
+            Consumer<String> progress) {}
 
     sealed interface Result {
         /// Adds what the approver must know.

@@ -7,9 +7,12 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.keys.KeyFolder;
+import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,6 +57,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private final Clock clock;
     private final Executor threads;
     private final AtomicInteger activeRestores = new AtomicInteger();
+    private final ReentrantLock stagingKeys = new ReentrantLock();
     private final Set<OffSiteCopier> activeCopiers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Duration> busySince = Optional.empty();
     private volatile Duration nextKeyCountAt;
@@ -159,6 +164,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
                 clusters.values().stream()
                         .filter(cluster -> cluster.scheduled().isEmpty())
                         .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
+                clusters.values().forEach(cluster -> runCatching(() -> deleteUnusedKeys(cluster.known().ports()), () -> {}));
             }
         } finally {
             busySince = Optional.empty();
@@ -181,6 +187,21 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var cluster = known.ports().cluster();
             LOG.debug("the keys of a snapshot of {} were not counted", cluster, e);
         }
+    }
+
+    private void deleteUnusedKeys(SnapshotPorts ports) {
+        try {
+            KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.now());
+        } catch (IOException e) {
+            LOG.warn("the copied keys of {} were not deleted: {}", ports.cluster(), IoErrorText.describe(e));
+        }
+    }
+
+    private Set<String> keyFilesInUse() {
+        return context.open().get().stream()
+                .flatMap(run -> run.plan().actions(Action.RestoreKeys.class))
+                .map(Action.RestoreKeys::path)
+                .collect(Collectors.toSet());
     }
 
     /// Returns the one that has waited longest.
@@ -292,6 +313,24 @@ public final class SnapshotScheduler implements SnapshotProvider {
                     .map(changeLog -> changeLog.obtain(word, meanwhile))
                     .orElseGet(() -> found.fetcher().obtain(word, meanwhile));
         } finally {
+            activeRestores.decrementAndGet();
+        }
+    }
+
+    /// One request at a time, because each needs memory for the names of its keys.
+    @Override
+    public KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request) throws IOException {
+        activeRestores.incrementAndGet();
+        stagingKeys.lock();
+        try {
+            var found = Objects.requireNonNull(clusters.get(cluster));
+            var ports = found.known().ports();
+            var cancel = ports.cancelIfDiskLow(0, this::requireLeadingBot);
+            var finder = new PastKeysFinder(found.known(), found.fetcher(), found.changeLog(), request, cancel);
+            return new KeyStager(finder, request.etcd(), KeyFolder.beside(ports.folder()), cancel)
+                    .stage(request.keys(), request.when());
+        } finally {
+            stagingKeys.unlock();
             activeRestores.decrementAndGet();
         }
     }

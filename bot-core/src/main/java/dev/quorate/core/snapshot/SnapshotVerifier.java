@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;

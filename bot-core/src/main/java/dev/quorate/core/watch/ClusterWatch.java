@@ -1,6 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -320,6 +321,10 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     List<String> describeOpenNotices() {
         return incidentNotifier.describeOpen();
+    }
+
+    Optional<ChangeLogState.Position> findRevisionAt(Instant time) {
+        return history.findRevisionAt(time);
     }
 
     Past past() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
@@ -17,6 +18,7 @@ import dev.quorate.core.watch.polling.HistoryStore;
 import dev.quorate.core.watch.polling.PollScheduler;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -259,6 +261,11 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     /// When each quiet ends. Answers from memory.
     public Map<ClusterName, QuietPeriods.Ends> quietEnds() {
         return sharedParts.quiets().cachedEnds();
+    }
+
+    /// Returns the last revision that the watch has noted by this time, which must be recent.
+    public Optional<ChangeLogState.Position> findRevisionAt(ClusterName cluster, Instant time) {
+        return Optional.ofNullable(watches.get(cluster)).flatMap(watch -> watch.findRevisionAt(time));
     }
 
     public Past past(ClusterName cluster) {

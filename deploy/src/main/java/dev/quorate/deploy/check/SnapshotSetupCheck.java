@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.Cancellation;
-import dev.quorate.core.snapshot.IoErrorText;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.snapshot.EncryptedStorage;

@@ -6,6 +6,7 @@ import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -31,5 +32,10 @@ record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(endpoint);
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return new LeaderOnlyKeyWriter(etcd.openKeyWriter(via, deadline), mayAct);
     }
 }

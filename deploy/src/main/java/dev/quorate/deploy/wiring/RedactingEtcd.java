@@ -13,6 +13,8 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.redaction.Redactor;
 import java.io.IOException;
 import java.time.Duration;
@@ -128,5 +130,15 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(endpoint);
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return etcd.openKeyReader(endpoint, deadline);
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return etcd.openKeyWriter(via, deadline);
     }
 }

@@ -106,6 +106,17 @@ final class ModelClient implements AutoCloseable {
         write(Map.of(key, value), 0, "");
     }
 
+    /// For a cluster that others write to. The model does not follow it.
+    void putBesideOthers(String key, String value) {
+        var _ = KVGrpc.newBlockingStub(channel)
+                .put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build());
+    }
+
+    void deleteBesideOthers(String key) {
+        var _ = KVGrpc.newBlockingStub(channel)
+                .deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
+    }
+
     /// One transaction: writes the values with this lease, and deletes the keys under the prefix unless it is empty.
     void write(Map<String, String> values, long lease, String deletedPrefix) {
         var txn = TxnRequest.newBuilder();

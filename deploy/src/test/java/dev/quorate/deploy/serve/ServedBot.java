@@ -47,7 +47,10 @@ final class ServedBot implements AutoCloseable {
 
     /// Creates a bot that gets its cluster from `clusterConnector` when it begins to lead.
     ServedBot(ConfigurationFolder folder, String store, Choices choices, ClusterConnector clusterConnector) {
-        this.folder = folder;
+        this(configure(folder, store, choices), clusterConnector);
+    }
+
+    private static ConfigurationFolder configure(ConfigurationFolder folder, String store, Choices choices) {
         folder.write("""
             store: %s
             store-password-file: etcd-password
@@ -65,6 +68,12 @@ final class ServedBot implements AutoCloseable {
               console: {socket: chat.sock, allow-as: true}
             %s\
             """.formatted(store, choices.lease(), choices.rooms(), choices.chats()));
+        return folder;
+    }
+
+    /// Creates a bot with the configuration that `folder` has.
+    ServedBot(ConfigurationFolder folder, ClusterConnector clusterConnector) {
+        this.folder = folder;
         var configuration = ConfigurationFile.read(folder.file());
         served = ServeParts.loop(configuration, clusterConnector, new SystemClock(), leadership::incrementAndGet);
         serving = Thread.ofPlatform().name("served bot").start(this::serve);

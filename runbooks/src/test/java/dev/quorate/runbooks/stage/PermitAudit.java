@@ -13,6 +13,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.ForwardingHostReader;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -178,6 +179,15 @@ public final class PermitAudit {
         @Override
         public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
             return etcd.openChangeWatch(endpoint);
+        }
+
+        @Override
+        public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+            audit.check(
+                    cluster,
+                    "transactions for keys",
+                    run -> run.intendedActions().stream().anyMatch(Action.OnKeys.class::isInstance));
+            return etcd.openKeyWriter(via, deadline);
         }
     }
 

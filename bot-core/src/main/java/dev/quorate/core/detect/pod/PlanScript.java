@@ -107,6 +107,7 @@ final class PlanScript {
                     Action.RemoveAdded _,
                     Action.UpdatePeerUrl _,
                     Action.Compact _,
+                    Action.OnKeys _,
                     Action.Defragment _ -> {
                 throw new IllegalArgumentException("no repair of a pod has the action " + action);
             }

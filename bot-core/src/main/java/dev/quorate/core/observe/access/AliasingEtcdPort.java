@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -94,5 +95,10 @@ public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements 
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(names.urlToDial(endpoint));
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return etcd.openKeyReader(names.urlToDial(endpoint), deadline);
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -89,5 +90,10 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(endpoint);
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return etcd.openKeyWriter(via, deadline);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.watch.polling;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -36,6 +37,8 @@ public final class ClusterHistory {
     private static final Duration POINT_RETENTION = POINT_INTERVAL.multipliedBy(MAX_POINTS);
     private static final int MAX_SIZE_POINTS = 48;
     private static final Duration SIZE_RETENTION = Duration.ofDays(3);
+    private static final Duration REVISION_INTERVAL = Duration.ofSeconds(10);
+
     private static final int MAX_EVENTS = 30;
     /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
     private static final int SLOW_FSYNC_MILLIS = 100;
@@ -55,6 +58,8 @@ public final class ClusterHistory {
     private boolean lostQuorum;
     private Optional<ClusterKeyCount> lastKeyCount = Optional.empty();
     private Optional<Past.Deletion> deletion = Optional.empty();
+
+    private final List<ChangeLogState.Position> revisions = new ArrayList<>();
 
     private record ClusterKeyCount(ClusterId cluster, KeyCount count) {}
 
@@ -159,6 +164,26 @@ public final class ClusterHistory {
         ReachabilityText.describeChanges(changed)
                 .forEach(text -> addEvent(seen.at().truncatedTo(ChronoUnit.SECONDS), text));
         restoredSeries.clear();
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            noteRevision(clear.revision(), seen.at());
+        }
+    }
+
+    private void noteRevision(long revision, Instant at) {
+        if (!revisions.isEmpty() && revision < revisions.getLast().revision()) {
+            // After a restore or a loss, the old revisions name other data.
+            revisions.clear();
+        }
+        if (revisions.isEmpty()
+                || (revision > revisions.getLast().revision()
+                        && !at.isBefore(revisions.getLast().at().plus(REVISION_INTERVAL)))) {
+            appendBounded(revisions, new ChangeLogState.Position(revision, at), MAX_POINTS);
+        }
+    }
+
+    /// Returns the last revision that was noted by this time. These notes are not stored.
+    public synchronized Optional<ChangeLogState.Position> findRevisionAt(Instant time) {
+        return revisions.reversed().stream().filter(noted -> !noted.at().isAfter(time)).findFirst();
     }
 
     private static Past.Point toPoint(EndpointView view, MemberSeries series, Instant at) {

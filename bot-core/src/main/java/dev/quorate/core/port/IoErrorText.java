@@ -1,4 +1,4 @@
-package dev.quorate.core.snapshot;
+package dev.quorate.core.port;
 
 import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;

@@ -1,0 +1,85 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.port.Cancellation;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.DataOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+
+/// Writes a [KeyFile]. Closing it before `commit` deletes the file.
+final class KeyFileWriter implements Closeable {
+
+    private static final long BYTES_BETWEEN_CHECKS = 8 << 20;
+
+    private final KeyFolder folder;
+    private final Cancellation cancel;
+    private final Path path;
+    private final FileOutputStream file;
+    private final MessageDigest digest = Sha256.newDigest();
+    private final DataOutputStream out;
+    private int keys;
+    private long bytes;
+    private long nextCheckAt;
+    private boolean isCommitted;
+
+    /// `cancel` also ends the writing when the disk gets short.
+    KeyFileWriter(KeyFolder folder, Cancellation cancel) throws IOException {
+        this.folder = folder;
+        this.cancel = cancel;
+        path = folder.createFiles();
+        file = new FileOutputStream(path.toFile());
+        out = new DataOutputStream(new BufferedOutputStream(new DigestOutputStream(file, digest)));
+    }
+
+    int keys() {
+        return keys;
+    }
+
+    void add(KeyValueFields stored) throws IOException {
+        if (bytes >= nextCheckAt) {
+            cancel.throwIfCanceled();
+            nextCheckAt = bytes + BYTES_BETWEEN_CHECKS;
+        }
+        var record = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(record, 1, toArray(stored.key()));
+        ProtobufFields.writeNumber(record, 2, stored.createRevision());
+        ProtobufFields.writeBytes(record, 5, toArray(stored.value()));
+
+        out.writeInt(record.size());
+        record.writeTo(out);
+        keys++;
+        bytes += Integer.BYTES + record.size();
+    }
+
+    private static byte[] toArray(ByteBuffer buffer) {
+        var array = new byte[buffer.remaining()];
+        buffer.duplicate().get(array);
+        return array;
+    }
+
+    DeletedKeys.Copy commit() throws IOException {
+        out.flush();
+        file.getFD().sync();
+        folder.sync();
+        isCommitted = true;
+        return new DeletedKeys.Copy(path.toString(), Sha256.toHex(digest), keys, bytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+        if (!isCommitted) {
+            KeyFolder.delete(path);
+        }
+    }
+}

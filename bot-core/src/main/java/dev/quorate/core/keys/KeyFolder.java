@@ -1,0 +1,69 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.port.SnapshotFolder;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// The folder with a [KeyFile] and a [KeyJournal] for each open plan of one cluster. Only the bot's user may read it.
+public record KeyFolder(Path path) {
+
+    private static final String FILE_SUFFIX = ".keys";
+
+    /// So long a file may wait for its plan to be recorded.
+    private static final Duration UNUSED_LIFETIME = Duration.ofMinutes(5);
+
+    public static KeyFolder beside(SnapshotFolder snapshots) {
+        return new KeyFolder(snapshots.path().resolve("keys"));
+    }
+
+    static Path journalOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".journal");
+    }
+
+    /// Returns a new, empty file, which has an empty journal. A journal that is missing later was therefore lost.
+    Path createFiles() throws IOException {
+        Files.createDirectories(
+                path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        // Only its owner can read a temporary file.
+        var file = Files.createTempFile(path, "", FILE_SUFFIX);
+        Files.createFile(journalOf(file), PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)));
+        return file;
+    }
+
+    void sync() throws IOException {
+        for (var folder : List.of(path, path.resolve(".."))) {
+            try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    public static void delete(Path file) throws IOException {
+        Files.deleteIfExists(journalOf(file));
+        Files.deleteIfExists(file);
+    }
+
+    /// Deletes the files that no open plan names, because they hold values that people have deleted.
+    public void deleteUnused(Supplier<Set<String>> pathsInUse, Instant now) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return;
+        }
+        try (var files = Files.newDirectoryStream(path, "*" + FILE_SUFFIX)) {
+            for (var file : files) {
+                var age = Duration.between(Files.getLastModifiedTime(file).toInstant(), now);
+                if (age.compareTo(UNUSED_LIFETIME) > 0 && !pathsInUse.get().contains(file.toString())) {
+                    delete(file);
+                }
+            }
+        }
+    }
+}

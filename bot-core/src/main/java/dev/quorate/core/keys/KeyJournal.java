@@ -1,0 +1,140 @@
+package dev.quorate.core.keys;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// What has become of each key of a [KeyFile]. Each line is a word and some numbers; keys appear only as their numbers.
+///
+/// | line                   | meaning                                                             |
+/// |------------------------|---------------------------------------------------------------------|
+/// | `sent REVISION KEY...` | a transaction for these keys is about to be sent, after this revision |
+/// | `written REVISION`     | it was applied at this revision                                     |
+/// | `failed KEY...`        | it was not applied, and these of its keys existed                   |
+/// | `unknown`              | nobody can tell any more                                            |
+final class KeyJournal implements Closeable {
+
+    private static final long PENDING = 0;
+    private static final long EXISTING = -1;
+    private static final long UNKNOWN = -2;
+
+    /// `keys` are numbers in the file. The transaction can only have been applied after the revision `after`.
+    record Batch(long after, List<Integer> keys) {}
+
+    private final RandomAccessFile file;
+
+    /// For each key, the revision at which it was written, or one of the three constants.
+    private final long[] states;
+
+    private Optional<Batch> unanswered = Optional.empty();
+
+    KeyJournal(Path path, int keys) throws IOException {
+        states = new long[keys];
+        var text = Files.readString(path, StandardCharsets.ISO_8859_1);
+        // A crash may have cut off the last line. Nothing was sent before its line was whole.
+        var whole = text.substring(0, text.lastIndexOf('\n') + 1);
+        try {
+            whole.lines().forEach(this::apply);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
+            throw new IOException("its journal is damaged", e);
+        }
+
+        file = new RandomAccessFile(path.toFile(), "rw");
+        file.setLength(whole.length());
+        file.seek(whole.length());
+    }
+
+    /// Whether it exists, and nothing was ever sent.
+    static boolean isEmpty(Path path) {
+        return Files.isRegularFile(path) && path.toFile().length() == 0;
+    }
+
+    private void apply(String line) {
+        var words = line.split(" ", -1);
+        var numbers = Arrays.stream(words).skip(1).map(Long::valueOf).toList();
+        if (words[0].equals("sent")) {
+            var keys = numbers.stream().skip(1).map(Long::intValue).toList();
+            unanswered = Optional.of(new Batch(numbers.getFirst(), keys));
+            return;
+        }
+
+        var sent = unanswered.orElseThrow().keys();
+        switch (words[0]) {
+            case "written" -> sent.forEach(key -> states[key] = numbers.getFirst());
+            case "failed" -> numbers.forEach(key -> states[key.intValue()] = EXISTING);
+            case "unknown" -> sent.forEach(key -> states[key] = UNKNOWN);
+            default -> throw new IllegalArgumentException("not a line of a journal");
+        }
+        unanswered = Optional.empty();
+    }
+
+    private void append(String start, List<Integer> keys) throws IOException {
+        var line = start + keys.stream().map(key -> " " + key).collect(Collectors.joining());
+        file.write((line + "\n").getBytes(StandardCharsets.ISO_8859_1));
+        apply(line);
+    }
+
+    /// Returns once this line and all before it are on the disk.
+    void noteSending(Batch batch) throws IOException {
+        append("sent " + batch.after(), batch.keys());
+        file.getFD().sync();
+    }
+
+    void noteWritten(long revision) throws IOException {
+        append("written " + revision, List.of());
+    }
+
+    void noteNotApplied(List<Integer> existing) throws IOException {
+        append("failed", existing);
+    }
+
+    void noteUnknown() throws IOException {
+        append("unknown", List.of());
+    }
+
+    Optional<Batch> unanswered() {
+        return unanswered;
+    }
+
+    boolean isPending(int key) {
+        return states[key] == PENDING;
+    }
+
+    /// Returns the keys that were written, by the revision of their transaction.
+    SortedMap<Long, List<Integer>> listWritten() {
+        return IntStream.range(0, states.length)
+                .filter(key -> states[key] > 0)
+                .boxed()
+                .collect(Collectors.groupingBy(key -> states[key], TreeMap::new, Collectors.toList()));
+    }
+
+    long countWritten() {
+        return Arrays.stream(states).filter(state -> state > 0).count();
+    }
+
+    long countExisting() {
+        return Arrays.stream(states).filter(state -> state == EXISTING).count();
+    }
+
+    long countUnknown() {
+        return Arrays.stream(states).filter(state -> state == UNKNOWN).count();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (file) {
+            file.getFD().sync();
+        }
+    }
+}

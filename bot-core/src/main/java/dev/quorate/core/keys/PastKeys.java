@@ -1,0 +1,61 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.KeyValueFields;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A cluster's keys as they were at one revision.
+///
+/// - `origin`: where they are read, such as `my change log`
+/// - `warnings`: remarks for the card on how that may differ from what was asked for
+public record PastKeys(long revision, String origin, List<String> warnings, Source source) {
+
+    public interface Source {
+        /// Offers each selected key once, in any order.
+        void scan(KeySelection selection, Collector collector) throws IOException;
+    }
+
+    public interface Collector {
+
+        /// Returns whether this key's value is needed.
+        boolean offer(String key) throws IOException;
+
+        void take(KeyValueFields stored) throws IOException;
+
+        /// For a source that has the value at hand anyway.
+        default void offerWithValue(KeyValueFields stored) throws IOException {
+            if (offer(stored.name())) {
+                take(stored);
+            }
+        }
+    }
+
+    /// The keys may be readable only until this returns, and it may be called again with others.
+    public interface Reading<T> {
+        T read(PastKeys keys) throws IOException;
+    }
+
+    /// Finds the keys of a moment or of a snapshot, which people name with one word.
+    public interface Finder {
+        <T> T read(String when, Reading<T> reading) throws IOException;
+    }
+
+    Optional<KeyValueFields> read(String key) throws IOException {
+        var found = new ArrayList<KeyValueFields>();
+        source.scan(KeySelection.of(new KeyPattern(key, false)), new Collector() {
+            @Override
+            public boolean offer(String name) {
+                return true;
+            }
+
+            @Override
+            public void take(KeyValueFields stored) {
+                found.add(stored);
+            }
+        });
+        return found.stream().findFirst();
+    }
+}

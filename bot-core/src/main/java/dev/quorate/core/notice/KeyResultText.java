@@ -1,0 +1,30 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a run has done to keys. Only the answer to its action knows that, because clients write on.
+final class KeyResultText {
+
+    private KeyResultText() {}
+
+    static boolean appliesTo(Plan plan) {
+        return plan.actions(Action.OnKeys.class).findAny().isPresent();
+    }
+
+    /// Returns the last answer about keys, if it is from the run's present direction.
+    static Optional<String> of(RunProgress progress, List<RunEntry> entries) {
+        return entries.reversed().stream()
+                .flatMap(entry -> entry.event() instanceof RunEvent.Acted acted ? Stream.of(acted) : Stream.empty())
+                .filter(acted -> progress.plan().step(acted.mark().step()).action().as(Action.OnKeys.class).isPresent())
+                .findFirst()
+                .filter(acted -> acted.mark().isUndo() == progress.mark().isUndo())
+                .map(acted -> String.join(" ", acted.notes()));
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.changelog.ChangeLogCatalog;
+import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.StoredKeys;
+import dev.quorate.core.keys.KeySelection;
+import dev.quorate.core.keys.PastKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/// Reads past keys from a snapshot and the changes after it. That is a replay of the selected keys only, which needs
+/// neither etcd nor a copy of the database.
+record LoggedKeySource(
+        ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, Path base, long baseRevision, long revision)
+        implements PastKeys.Source {
+
+    @Override
+    public void scan(KeySelection selection, PastKeys.Collector collector) throws IOException {
+        var lastChanges = findLastChanges(selection);
+
+        var changes = reading.supply(stretch, baseRevision, lastChanges.isEmpty() ? baseRevision : revision);
+        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
+            var stored = KeyValueFields.of(next.get().stored());
+            if (!next.get().isDeletion()
+                    && selection.matches(stored.name())
+                    && Objects.equals(lastChanges.get(KeyNameSet.hash(stored.name())), next.get().revision())) {
+                collector.offerWithValue(stored);
+            }
+        }
+        StoredKeys.scan(
+                base,
+                baseRevision,
+                key -> selection.matches(key) && !lastChanges.containsKey(KeyNameSet.hash(key)),
+                collector::offerWithValue);
+    }
+
+    /// Returns the revision of each selected key's last change, by the hash of its name. A first pass for that spares
+    /// holding any value.
+    private Map<Long, Long> findLastChanges(KeySelection selection) throws IOException {
+        var revisions = new HashMap<Long, Long>();
+        var changes = reading.supply(stretch, baseRevision, revision);
+
+        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
+            var key = KeyValueFields.of(next.get().stored()).name();
+            if (selection.matches(key)) {
+                revisions.put(KeyNameSet.hash(key), next.get().revision());
+            }
+            if (revisions.size() > KeyNameSet.MAX_KEYS) {
+                throw new KeyNameSet.TooManyKeys();
+            }
+        }
+        return revisions;
+    }
+}

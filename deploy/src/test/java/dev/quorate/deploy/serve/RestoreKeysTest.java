@@ -1,0 +1,297 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.database.KubernetesValues;
+import dev.quorate.core.testing.Await;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.wiring.ClusterWiring;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `restore keys`, typed at a served bot that has only etcd's API.
+@Tag("slow")
+@Tag("programs")
+final class RestoreKeysTest {
+    private static final String SECRET = "hunter2-";
+    private static final String WITH_LOG = "snapshots: {every: 6h, change-log: true}";
+
+    @TempDir
+    Path home;
+
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final StringBuilder heard = new StringBuilder();
+    private OneEtcd etcd;
+    private ModelClient client;
+    private ServedBot bot;
+
+    private void startEtcd(String... flags) throws IOException {
+        etcd = new OneEtcd(home.resolve("etcd"), flags);
+        client = new ModelClient(etcd.url());
+        open.addAll(List.of(etcd, client));
+    }
+
+    private void startBot(String settings) {
+        var folder = ServedBot.folder(home.resolve("bot"));
+        var file = folder.write("""
+            store: sqlite:quorate.db
+            clusters:
+              lab:
+                endpoints: ["%s"]
+                rooms: ["console:ops"]
+                %s
+            people:
+              alice: {unix: alice, groups: [etcd-oncall]}
+              bob: {unix: bob, groups: [etcd-oncall]}
+            chats:
+              console: {socket: chat.sock, allow-as: true}
+            """.formatted(etcd.url(), settings));
+        bot = new ServedBot(folder, ClusterWiring.of(ConfigurationFile.read(file), new SystemClock()));
+        open.add(bot);
+        Await.until("the console", bot::hasConsole);
+    }
+
+    private void startBotWithLog() {
+        startBot(WITH_LOG);
+        Await.until("the first snapshot", () -> !listFiles("snapshots/lab", ".db").isEmpty());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (var part : open.reversed()) {
+            part.close();
+        }
+    }
+
+    private List<Path> listFiles(String folder, String suffix) throws IOException {
+        try (var files = Files.walk(home.resolve("bot"))) {
+            return files.filter(file -> file.resolveSibling("").endsWith(folder) && file.toString().endsWith(suffix))
+                    .toList();
+        }
+    }
+
+    private String say(String person, String words) {
+        var said = words.startsWith("approve") || words.equals("abort") ? bot.says(person, words) : bot.says(person, words, "--no-wait");
+        said.awaits("the end of `" + words + "`", said::hasEnded);
+        heard.append(said.text());
+        System.out.println("> " + words + "\n" + said.text());
+        return said.text().replaceAll("\\s+", " ");
+    }
+
+    private String approve(String card) {
+        var id = Pattern.compile("approve ([0-9a-f]{8})").matcher(card);
+        assertThat(id.find()).as(card).isTrue();
+        return say("bob", "approve " + id.group(1));
+    }
+
+    private long put(String prefix, int count) {
+        IntStream.range(0, count).forEach(number -> client.put(prefix + number, SECRET + number));
+        return client.revision();
+    }
+
+    private void delete(String prefix) {
+        client.write(Map.of(), 0, prefix);
+    }
+
+    /// The compaction waits for the change log, as one that comes minutes later would.
+    private void compactAfterLog() {
+        client.put("/other", "");
+        var question = "preview restore keys /other from " + client.revision();
+        Await.until("the change log", () -> say("alice", question).contains("in my change log"));
+        client.compact(client.revision());
+    }
+
+    private Map<String, String> read(String prefix) throws IOException {
+        var lines = etcd.ctl("get", "--prefix", prefix).lines().toList();
+        return IntStream.range(0, lines.size() / 2)
+                .boxed()
+                .collect(Collectors.toMap(at -> lines.get(2 * at), at -> lines.get(2 * at + 1)));
+    }
+
+    @Test
+    void keys_come_back_from_the_change_log_and_no_client_loses_a_write() throws Exception {
+        startEtcd();
+        put("/shop/", 10);
+        startBotWithLog();
+        client.put("/shop/1", "changed after the snapshot");
+        delete("/shop/2");
+        client.put("/shop/new", SECRET);
+        client.write(Map.of("/shop/lock", "held"), client.grant(600), "");
+        client.put("/shop2/0", "a neighbor");
+        var before = client.revision();
+        var expected = new TreeMap<>(read("/shop/"));
+        delete("/shop");
+        client.put("/shop/3", "before the card");
+        compactAfterLog();
+
+        var card = say("alice", "restore keys /shop/ from revision " + before + " because of a typo");
+        assertThat(card).contains("9 keys come back", "my change log", "1 key exists now", "1 key is left out");
+        assertThat(say("alice", card.replaceFirst(".*?(approve [0-9a-f]{8}).*", "$1"))).doesNotContain("I restored");
+        assertThat(read("/shop")).containsOnlyKeys("/shop/3");
+        etcd.ctl("put", "/shop/4", "after the card");
+
+        assertThat(approve(card)).contains("I restored 8 keys. I left 1 key alone");
+        expected.remove("/shop/lock");
+        expected.putAll(Map.of("/shop/3", "before the card", "/shop/4", "after the card"));
+        assertThat(read("/shop")).isEqualTo(expected);
+        assertThat(heard).doesNotContain(SECRET);
+        for (var file : listFiles("bot", "")) {
+            if (Files.isRegularFile(file)) {
+                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET);
+            }
+        }
+    }
+
+    @Test
+    void without_a_log_one_key_comes_from_the_history_and_its_neighbors_stay_deleted() throws Exception {
+        startEtcd();
+        client.put("/svc/Db,1:2379", "one");
+        client.put("/svc/Db,1:23790", "two");
+        var before = client.revision();
+        delete("/svc/");
+        startBot("");
+
+        var card = say("alice", "Restore Key `/svc/Db,1:2379` from " + before);
+        client.compact(client.revision());
+
+        assertThat(card).contains("1 key comes back", "etcd's history");
+        assertThat(approve(card)).contains("I restored 1 key.");
+        assertThat(read("/svc/")).isEqualTo(Map.of("/svc/Db,1:2379", "one"));
+        assertThat(say("alice", "restore keys /svc/ from " + before)).contains("etcd has compacted them");
+    }
+
+    @Test
+    void a_time_finds_its_revision_through_the_watch() throws Exception {
+        startEtcd();
+        put("/shop/", 3);
+        startBot("watch: true");
+        Await.until("the watch", () -> say("alice", "preview restore keys /shop/ from " + Instant.now()).contains("3 keys exist"));
+        var moment = Instant.now();
+        delete("/shop/");
+
+        assertThat(say("alice", "preview restore keys /shop/ from " + moment)).contains("3 keys come back", "has no times");
+    }
+
+    @Test
+    void a_snapshot_serves_by_its_name_for_a_later_moment_and_with_its_own_history() throws Exception {
+        startEtcd();
+        var first = put("/shop/", 3);
+        delete("/shop/0");
+        startBot("");
+        approve(say("alice", "save snapshot"));
+        var name = listFiles("snapshots/lab", ".db").getFirst().getFileName();
+        var last = put("/shop/later", 2);
+        delete("/shop/");
+        client.compact(client.revision());
+
+        assertThat(say("alice", "preview restore keys /shop/ from " + name)).contains("2 keys come back");
+        assertThat(say("alice", "preview restore keys /shop/ from " + last)).contains("2 keys come back", "I have only the snapshot");
+        assertThat(say("alice", "preview restore keys /shop/ from nowhere.db")).contains("is no time, no revision");
+        assertThat(approve(say("alice", "restore keys /shop/ from " + first))).contains("I restored 3 keys.");
+        assertThat(read("/shop/")).containsOnlyKeys("/shop/0", "/shop/1", "/shop/2");
+    }
+
+    @Test
+    void a_namespace_returns_as_it_was_before_it_began_to_terminate() throws Exception {
+        startEtcd();
+        var namespace = "/registry/namespaces/shop";
+        var objects = List.of("/registry/deployments/shop/web", "/registry/configmaps/shop/app", "/registry/pods/shop/web-1");
+        startBotWithLog();
+        for (var key : Stream.concat(Stream.of(namespace, "/registry/configmaps/shop2/app"), objects.stream()).toList()) {
+            client.put(key, KubernetesValues.protobuf("x", false));
+        }
+        var before = client.revision();
+        client.put(namespace, KubernetesValues.protobuf("x", true));
+        delete("/registry/configmaps/");
+        client.put("/registry/pods/shop/web-1", KubernetesValues.protobuf("x", true));
+        client.put(namespace, KubernetesValues.protobuf("y", true));
+        var amid = client.revision();
+        objects.forEach(this::delete);
+
+        assertThat(say("alice", "restore keys " + namespace + " from " + amid)).contains("still terminating");
+        delete(namespace);
+        compactAfterLog();
+        assertThat(say("alice", "preview restore keys /registry/pods/shop/ from " + amid)).contains("had begun to delete it");
+        assertThat(say("alice", "preview restore keys /registry/pods/shop/ from " + before))
+                .contains("restore keys " + namespace + " from " + before);
+
+        var card = say("alice", "restore keys " + namespace + " from " + amid);
+        assertThat(card).contains("4 keys come back as they were at revision " + before, "owner is gone", "deleted volume");
+        approve(card);
+        assertThat(etcd.ctl("get", "--prefix", "/registry/", "--keys-only").lines().filter(key -> !key.isEmpty()))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of(namespace), objects.stream()).toList());
+        assertThat(etcd.ctl("get", namespace, "--print-value-only")).isEqualTo(KubernetesValues.protobuf("x", false) + "\n");
+    }
+
+    @Test
+    void small_limits_of_a_transaction_are_kept_and_a_value_beyond_them_is_left_out_on_the_card() throws Exception {
+        startEtcd("--max-txn-ops=5", "--max-request-bytes=20000");
+        IntStream.range(0, 30).forEach(number -> client.put("/big/" + number, "v".repeat(6000)));
+        client.put("/big/" + "k".repeat(1000), "v".repeat(18_500));
+        var before = client.revision();
+        delete("/big/");
+        startBot("");
+
+        var card = say("alice", "restore keys /big/ from " + before);
+
+        assertThat(card).contains("30 keys come back", "1 key is left out, because it is too large");
+        assertThat(approve(card)).contains("I restored 30 keys.");
+        assertThat(read("/big/")).hasSize(30);
+    }
+
+    @Test
+    void keys_that_would_fill_the_quota_are_refused_before_the_card() throws Exception {
+        startEtcd("--quota-backend-bytes=8000000");
+        IntStream.range(0, 40).forEach(number -> client.put("/big/" + number, "v".repeat(100_000)));
+        var before = client.revision();
+        delete("/big/");
+        startBot("");
+
+        assertThat(say("alice", "restore keys /big/ from " + before)).contains("NOSPACE", "save snapshot").doesNotContain("approve ");
+        assertThat(approve(say("alice", "restore keys /big/39 from " + before))).contains("I restored 1 key.");
+    }
+
+    @Test
+    void a_file_that_was_changed_after_the_card_writes_nothing() throws Exception {
+        startEtcd();
+        var before = put("/shop/", 3);
+        delete("/shop/");
+        startBot("");
+        var card = say("alice", "restore keys /shop/ from " + before);
+        var file = listFiles("keys", ".keys").getFirst();
+        Files.writeString(file, Files.readString(file, StandardCharsets.ISO_8859_1).replace(SECRET + 2, "attacked!"), StandardCharsets.ISO_8859_1);
+
+        assertThat(approve(card)).contains("not the one that was approved");
+        assertThat(read("/shop/")).isEmpty();
+        assertThat(say("bob", "abort")).contains("I had written no key.");
+    }
+
+    @Test
+    void names_are_in_a_preview_but_not_on_the_card_and_they_stay_text() throws Exception {
+        startEtcd();
+        client.put("/shop/<!channel> `x`", SECRET);
+        var before = client.revision();
+        delete("/shop/");
+        startBot("");
+
+        assertThat(say("alice", "restore keys /shop/ from " + before)).contains("1 key comes back").doesNotContain("channel");
+        assertThat(say("bob", "preview restore keys /shop/ from " + before)).contains("/shop/\\x3c\\x21channel\\x3e\\x20\\x60x\\x60");
+    }
+}
