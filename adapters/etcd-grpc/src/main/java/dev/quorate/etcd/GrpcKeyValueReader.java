@@ -114,7 +114,8 @@ class GrpcKeyValueReader implements KeyValueReader {
         var end = GrpcDeadlines.after(deadline);
         var stub = KVGrpc.newFutureStub(channel).withDeadline(end);
         var asked = LongStream.rangeClosed(firstRevision, lastRevision)
-                .mapToObj(revision -> stub.range(withoutValue(key).setRevision(revision).build()))
+                .mapToObj(revision ->
+                        stub.range(withoutValue(key).setRevision(revision).build()))
                 .toList();
 
         return call(() -> asked.stream()
@@ -149,7 +150,8 @@ class GrpcKeyValueReader implements KeyValueReader {
     }
 
     private Unanswered toUnanswered(RuntimeException thrown) {
-        return new Unanswered(endpoint.brief() + ": " + NoAnswerCause.of(thrown, endpoint, deadline).clause());
+        return new Unanswered(endpoint.brief() + ": "
+                + NoAnswerCause.of(thrown, endpoint, deadline).clause());
     }
 
     static boolean exceedsMessageSize(CallFailure failure) {

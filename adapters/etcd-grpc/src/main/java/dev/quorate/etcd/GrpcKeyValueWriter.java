@@ -33,7 +33,9 @@ final class GrpcKeyValueWriter extends GrpcKeyValueReader implements KeyValueWri
         var request = TxnRequest.newBuilder();
         for (var stored : keys) {
             var key = toBytes(stored.name());
-            var put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(stored.value().duplicate()));
+            var put = PutRequest.newBuilder()
+                    .setKey(key)
+                    .setValue(ByteString.copyFrom(stored.value().duplicate()));
             addKey(request, stored.name(), 0, RequestOp.newBuilder().setRequestPut(put));
         }
         return send(request.build());

@@ -29,8 +29,8 @@ final class GrpcOutcomes {
         }
         return switch (failure.code()) {
             case NOT_FOUND ->
-                new Refused(target
-                        + " is not in the cluster: it was removed before, or the id is wrong. Ask `members`.");
+                new Refused(
+                        target + " is not in the cluster: it was removed before, or the id is wrong. Ask `members`.");
             case FAILED_PRECONDITION ->
                 mapNotCapable(failure, via).orElseGet(() -> mapPrecondition(failure, target, via));
             case UNAVAILABLE -> mapNotCapable(failure, via).orElseGet(() -> mapUnavailable(failure, via, within));
@@ -38,8 +38,8 @@ final class GrpcOutcomes {
             case DATA_LOSS ->
                 new Refused("etcd holds corrupt data and refuses changes; find the corrupt member first.");
             case INVALID_ARGUMENT, OUT_OF_RANGE ->
-                new Refused("etcd does not accept " + target + " as an argument"
-                        + quoteMessage(failure) + "; nothing was changed.");
+                new Refused("etcd does not accept " + target + " as an argument" + quoteMessage(failure)
+                        + "; nothing was changed.");
             case UNIMPLEMENTED -> new Refused("The etcd at " + via + " does not know this call; it is older than 3.4.");
             case DEADLINE_EXCEEDED -> timedOut(within);
             case PERMISSION_DENIED, UNAUTHENTICATED -> mapAccessDenied(failure);
@@ -102,8 +102,8 @@ final class GrpcOutcomes {
             return new Refused(target + " is not a learner, so there is nothing to promote.");
         }
         if (failure.mentions("Peer URLs already exists") || failure.mentions("member ID already exist")) {
-            return new Refused(target
-                    + " is already in the cluster. Ask `members` to see whether it is the right one.");
+            return new Refused(
+                    target + " is already in the cluster. Ask `members` to see whether it is the right one.");
         }
         if (failure.mentions("too many learner members")) {
             return new Refused("etcd allows no more learners. Promote or remove the existing one first.");

@@ -84,7 +84,8 @@ public record Examination(
     }
 
     public Examination managedBy(Optional<Distribution> configured) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys, deletedKeys);
+        return new Examination(
+                hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys, deletedKeys);
     }
 
     public Examination withHost(Address host, HostExam read) {
@@ -102,7 +103,8 @@ public record Examination(
     }
 
     public Examination withDeletedKeys(DeletedKeys found) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.of(found));
+        return new Examination(
+                hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.of(found));
     }
 
     public Examination slowedBy(Duration lost) {
@@ -114,7 +116,8 @@ public record Examination(
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys, deletedKeys);
+        return new Examination(
+                hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys, deletedKeys);
     }
 
     /// The one run that holds the cluster, if there is one.

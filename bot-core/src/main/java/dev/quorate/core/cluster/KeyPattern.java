@@ -25,7 +25,8 @@ public record KeyPattern(String key, boolean isPrefix) {
         var bytes = new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         var key = ESCAPED_BYTE
                 .matcher(bytes.endsWith("*") ? bytes.substring(0, bytes.length() - 1) : bytes)
-                .replaceAll(found -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(found.group(1)))));
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(found.group(1)))));
         return word.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new KeyPattern(key, word.endsWith("*") || word.endsWith("/")));

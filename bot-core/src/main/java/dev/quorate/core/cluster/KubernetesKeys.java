@@ -50,6 +50,7 @@ public final class KubernetesKeys {
             return false;
         }
         var parts = PATH_AFTER_PREFIX.matcher(key.substring(prefix.get().length()));
-        return parts.matches() && namespaceKey.endsWith("/" + Objects.requireNonNullElse(parts.group(1), parts.group(2)));
+        return parts.matches()
+                && namespaceKey.endsWith("/" + Objects.requireNonNullElse(parts.group(1), parts.group(2)));
     }
 }

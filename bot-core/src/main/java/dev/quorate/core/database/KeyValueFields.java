@@ -12,7 +12,12 @@ public record KeyValueFields(
     public static KeyValueFields of(ByteBuffer stored) {
         var fields = ProtobufFields.of(stored);
         return new KeyValueFields(
-                fields.bytes(1), fields.number(2), fields.number(3), fields.number(4), fields.bytes(5), fields.number(6));
+                fields.bytes(1),
+                fields.number(2),
+                fields.number(3),
+                fields.number(4),
+                fields.bytes(5),
+                fields.number(6));
     }
 
     /// Returns the key with one character for each of its bytes.

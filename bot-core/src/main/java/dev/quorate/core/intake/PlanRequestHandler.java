@@ -90,7 +90,10 @@ public record PlanRequestHandler(
             return;
         }
         var attempt = plan(
-                incoming, withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
+                incoming,
+                withSnapshotOf(supplied, planRequest),
+                person.map(Person::name).orElse("nobody"),
+                queue);
         var question = askAboutLatest(planRequest, supplied, attempt.seen());
         if (question.isPresent()) {
             // The advisor would take out the command that it does not prefer.
@@ -208,7 +211,8 @@ public record PlanRequestHandler(
         notifier.tell(incoming.place(), new Notice.Refused(completed, Notice.Audience.ROOM, findings));
     }
 
-    private RequestPlanner.Attempt plan(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
+    private RequestPlanner.Attempt plan(
+            IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
             throws InterruptedException {
         var planner = new RequestPlanner(planning, queue.cluster(), store.disk(), clock);
         var seen = planner.observe(planRequest);

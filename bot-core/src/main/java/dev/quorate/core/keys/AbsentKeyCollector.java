@@ -105,13 +105,16 @@ final class AbsentKeyCollector implements PastKeys.Collector {
         if (value.isObject()) {
             owned += value.hasOwner() ? 1 : 0;
             hasObjects = true;
-            selection.namespaceKey().or(() -> KubernetesKeys.findNamespaceKey(key)).ifPresent(namespace -> {
-                if (namespace.equals(key)) {
-                    restoredNamespaces.add(key);
-                } else {
-                    objectsByNamespace.merge(namespace, 1L, Long::sum);
-                }
-            });
+            selection
+                    .namespaceKey()
+                    .or(() -> KubernetesKeys.findNamespaceKey(key))
+                    .ifPresent(namespace -> {
+                        if (namespace.equals(key)) {
+                            restoredNamespaces.add(key);
+                        } else {
+                            objectsByNamespace.merge(namespace, 1L, Long::sum);
+                        }
+                    });
         }
     }
 
@@ -131,7 +134,8 @@ final class AbsentKeyCollector implements PastKeys.Collector {
             }
         }
         return hasObjects
-                ? Optional.of(new DeletedKeys.Kubernetes(selection.namespaceKey().isPresent(), withoutNamespace, owned))
+                ? Optional.of(
+                        new DeletedKeys.Kubernetes(selection.namespaceKey().isPresent(), withoutNamespace, owned))
                 : Optional.empty();
     }
 

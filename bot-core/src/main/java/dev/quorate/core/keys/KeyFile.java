@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four bytes, and
+/// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four bytes,
+/// and
 /// then an `mvccpb.KeyValue` with the key, its revision of creation and its value.
 ///
 /// The keys are numbered in the order in which they were created. So a Kubernetes namespace is back before its objects,

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 
 /// Writes the keys of an approved [KeyFile] into etcd, or removes them again.
 ///
-/// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only if all
+/// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only if
+/// all
 /// its keys are absent. Otherwise etcd names those that exist, and the rest go into the next batch.
 ///
 /// A [KeyJournal] has each batch before it is sent. So the work can be taken up again after a crash, a stop or a lost
@@ -67,7 +68,8 @@ public final class KeyRestorer {
         }
 
         // Without this, a damaged file would also keep a run from ending that has written nothing.
-        if (KeyJournal.isEmpty(KeyFolder.journalOf(path)) && action.as(Action.RemoveRestoredKeys.class).isPresent()) {
+        if (KeyJournal.isEmpty(KeyFolder.journalOf(path))
+                && action.as(Action.RemoveRestoredKeys.class).isPresent()) {
             return new CallOutcome.Done(List.of("I had written no key."));
         }
 
@@ -124,7 +126,8 @@ public final class KeyRestorer {
                 + (existing == 0
                         ? ""
                         : " I left " + Amounts.count(existing, "key") + " alone that clients had created meanwhile.")
-                + describeUnknown("I did not send that again. Ask for the same keys again to see whether any is missing.");
+                + describeUnknown(
+                        "I did not send that again. Ask for the same keys again to see whether any is missing.");
     }
 
     /// Returns the next keys that are still to be written, by their numbers.

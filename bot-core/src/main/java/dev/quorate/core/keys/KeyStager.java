@@ -46,8 +46,8 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
             if (steps == MAX_STEPS_BACK) {
                 throw refuseTerminating(pattern);
             }
-            attempt = past.read(
-                    Long.toString(later.modRevision() - 1), keys -> stage(pattern, keys, Optional.of(later)));
+            attempt =
+                    past.read(Long.toString(later.modRevision() - 1), keys -> stage(pattern, keys, Optional.of(later)));
         }
         return ((Finished) attempt).staged();
     }
@@ -55,14 +55,16 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
     /// `later` is the terminating namespace, if this is a step back from it.
     private Attempt stage(KeyPattern pattern, PastKeys keys, Optional<KeyValueFields> later) throws IOException {
         var named = pattern.isPrefix() ? Optional.<KeyValueFields>empty() : keys.read(pattern.key());
-        if (later.isPresent() && !named.map(KeyValueFields::createRevision).equals(later.map(KeyValueFields::createRevision))) {
+        if (later.isPresent()
+                && !named.map(KeyValueFields::createRevision).equals(later.map(KeyValueFields::createRevision))) {
             throw refuseTerminating(pattern);
         }
 
         var namespace = named.flatMap(KeySelection::ofNamespace);
         if (namespace.isEmpty()) {
             // A namespace that did not exist must not stand for the others whose names begin like it.
-            var isOneKey = named.isPresent() || KubernetesKeys.findNamespaceKey(pattern.key()).equals(Optional.of(pattern.key()));
+            var isOneKey = named.isPresent()
+                    || KubernetesKeys.findNamespaceKey(pattern.key()).equals(Optional.of(pattern.key()));
             var meant = isOneKey ? pattern : pattern.asPrefix();
             return copy(meant, KeySelection.of(meant), keys, keys.warnings());
         }
@@ -87,7 +89,14 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
 
             var kubernetes = collector.readKubernetesFacts();
             var found = new DeletedKeys(
-                    pattern, keys.revision(), keys.origin(), keys.source() instanceof HistoryKeySource, warnings, file.commit(), collector.leftOut(), kubernetes);
+                    pattern,
+                    keys.revision(),
+                    keys.origin(),
+                    keys.source() instanceof HistoryKeySource,
+                    warnings,
+                    file.commit(),
+                    collector.leftOut(),
+                    kubernetes);
             return new Finished(new Staged(found, collector.firstNames()));
         }
     }

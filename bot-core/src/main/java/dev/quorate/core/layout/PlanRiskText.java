@@ -107,7 +107,8 @@ record PlanRiskText(Plan plan) {
             return Optional.empty();
         }
         if (plan.actions(Action.RestoreKeys.class).findAny().isPresent()) {
-            return Optional.of("No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");
+            return Optional.of(
+                    "No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");
         }
         return plan.actions(Action.Compact.class).findAny().isPresent()
                 ? Optional.of("Every key keeps its current value.")

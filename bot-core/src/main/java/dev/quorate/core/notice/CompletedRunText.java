@@ -42,12 +42,15 @@ public final class CompletedRunText {
                 ? ""
                 : " " + HealthText.describeAtEnd(verified.getLast(), plan);
         var took = Duration.between(progress.permitted(), now);
+        var done = plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + ".";
         var again = " This plan only cleaned up, so your own command has not run yet. To get a plan for it, say"
                 + " `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
-                plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + "."
-                        + KeyResultText.of(progress, entries).map(" "::concat).orElse("") + DefragmentResultText.of(plan, entries) + quorum + describeComparison(progress),
+                KeyResultText.of(progress, entries).orElse(done)
+                        + DefragmentResultText.of(plan, entries)
+                        + quorum
+                        + describeComparison(progress),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)

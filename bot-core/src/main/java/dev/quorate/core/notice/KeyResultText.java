@@ -22,7 +22,11 @@ final class KeyResultText {
     static Optional<String> of(RunProgress progress, List<RunEntry> entries) {
         return entries.reversed().stream()
                 .flatMap(entry -> entry.event() instanceof RunEvent.Acted acted ? Stream.of(acted) : Stream.empty())
-                .filter(acted -> progress.plan().step(acted.mark().step()).action().as(Action.OnKeys.class).isPresent())
+                .filter(acted -> progress.plan()
+                        .step(acted.mark().step())
+                        .action()
+                        .as(Action.OnKeys.class)
+                        .isPresent())
                 .findFirst()
                 .filter(acted -> acted.mark().isUndo() == progress.mark().isUndo())
                 .map(acted -> String.join(" ", acted.notes()));

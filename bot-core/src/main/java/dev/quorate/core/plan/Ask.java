@@ -39,7 +39,9 @@ public record Ask(
 
     /// Returns the raw word in this slot, whatever its type.
     public String word(String slot) {
-        return slots.get(slot) instanceof ForName(var name) ? name : target(slot).word();
+        return slots.get(slot) instanceof ForName(var name)
+                ? name
+                : target(slot).word();
     }
 
     /// Returns the members in this slot, or none if the slot was left out.

@@ -47,7 +47,8 @@ public sealed interface KeyCheck extends Check {
             var isAssumed = database.quota().isEmpty() && quota.source() == MemberQuota.Source.DEFAULT;
             return Optional.of(Verdict.never("the keys need up to " + Amounts.bytes(needed) + ", and the database of "
                     + database.where() + " has " + Amounts.bytes(database.fileBytes()) + " of its quota of "
-                    + Amounts.bytes(limit) + (isAssumed ? " (etcd's default, because I cannot read its metrics)" : "")));
+                    + Amounts.bytes(limit)
+                    + (isAssumed ? " (etcd's default, because I cannot read its metrics)" : "")));
         }
     }
 

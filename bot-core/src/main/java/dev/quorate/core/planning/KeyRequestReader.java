@@ -62,7 +62,12 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
             var staged = snapshots.stageKeys(
                     seen.name(),
                     new SnapshotProvider.KeyRequest(
-                            keys, ask.word("WHEN"), health.id(), etcd, time -> watch.findRevisionAt(seen.name(), time), progress));
+                            keys,
+                            ask.word("WHEN"),
+                            health.id(),
+                            etcd,
+                            time -> watch.findRevisionAt(seen.name(), time),
+                            progress));
             return new Read(seen.with(seen.exam().withDeletedKeys(staged.keys())), listNames(staged));
         } catch (IOException e) {
             return new Refused(toRefusal(e, "I did not plan to restore keys in " + seen.name() + "."));
@@ -74,8 +79,10 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
         return switch (failure) {
             case KeysUnavailable known ->
                 new Refusal(RefusalCode.DATA_UNUSABLE, what, String.valueOf(known.getMessage()), known.instead());
-            case KeyNameSet.TooManyKeys _ -> new Refusal(RefusalCode.INVALID_ARGUMENT, what, why, KeyStager.NARROW_REQUEST);
-            case KeyValueReader.Unanswered _ -> new Refusal(RefusalCode.CLUSTER_UNREACHABLE, what, why, Remedy.diagnose());
+            case KeyNameSet.TooManyKeys _ ->
+                new Refusal(RefusalCode.INVALID_ARGUMENT, what, why, KeyStager.NARROW_REQUEST);
+            case KeyValueReader.Unanswered _ ->
+                new Refusal(RefusalCode.CLUSTER_UNREACHABLE, what, why, Remedy.diagnose());
             default -> new Refusal(RefusalCode.DATA_UNUSABLE, what, why, "Fix that, and ask again.");
         };
     }

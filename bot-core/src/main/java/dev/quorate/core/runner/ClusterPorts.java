@@ -96,7 +96,9 @@ public final class ClusterPorts {
     }
 
     private CallOutcome changeKeys(Action.OnKeys action, ClusterState seen, TransferListener listener) {
-        var via = seen.health() instanceof ClusterHealth.Clear health ? seen.findHealthyVoter(health) : Optional.<Url>empty();
+        var via = seen.health() instanceof ClusterHealth.Clear health
+                ? seen.findHealthyVoter(health)
+                : Optional.<Url>empty();
         if (via.isEmpty()) {
             return new CallOutcome.NotNow("No healthy voter answers me.");
         }

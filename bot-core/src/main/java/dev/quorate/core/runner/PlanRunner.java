@@ -191,8 +191,8 @@ final class PlanRunner {
         var locks = stepRunner.lockLeftStopped(progress, mayAct, seen);
         var dependents = stepRunner.restoreDependents(progress, mayAct);
         var summary = Sentences.joinLines(
-                AbortedRunText.describeAfterAbort(progress, recorder.entries(run), stopped.keySet()) + " " + HealthText.describeNow(seen)
-                        + describeSelfAbort() + dependents,
+                AbortedRunText.describeAfterAbort(progress, recorder.entries(run), stopped.keySet()) + " "
+                        + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
                 SetAsideDataText.of(permit.plan(), recorder.entries(run))
                         + AbortedRunText.describeWorkAfterAbort(progress)
                         + AbortedRunText.describeHostOnlyData(seen, stopped)

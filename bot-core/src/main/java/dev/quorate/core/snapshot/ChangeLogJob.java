@@ -279,7 +279,8 @@ final class ChangeLogJob {
     }
 
     /// Empty if the log does not reach this point.
-    <T> Optional<T> readKeys(RestorePoint point, Consumer<String> progress, PastKeys.Reading<T> work) throws IOException {
+    <T> Optional<T> readKeys(RestorePoint point, Consumer<String> progress, PastKeys.Reading<T> work)
+            throws IOException {
         try (var reading = startReading(true)) {
             return reading.run(catalog -> {
                 var keys = restorer.openKeys(reading, catalog, point, progress);

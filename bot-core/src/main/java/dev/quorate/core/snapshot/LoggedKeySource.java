@@ -27,7 +27,9 @@ record LoggedKeySource(
             var stored = KeyValueFields.of(next.get().stored());
             if (!next.get().isDeletion()
                     && selection.matches(stored.name())
-                    && Objects.equals(lastChanges.get(KeyNameSet.hash(stored.name())), next.get().revision())) {
+                    && Objects.equals(
+                            lastChanges.get(KeyNameSet.hash(stored.name())),
+                            next.get().revision())) {
                 collector.offerWithValue(stored);
             }
         }

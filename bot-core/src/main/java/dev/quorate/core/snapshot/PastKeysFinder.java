@@ -71,7 +71,8 @@ record PastKeysFinder(
         var snapshot = openSnapshotFor(point, problem);
         if (snapshot.isEmpty()) {
             throw new KeysUnavailable(
-                    problem + "I cannot read the keys of " + point.describe() + ". No change log and no snapshot has them, and "
+                    problem + "I cannot read the keys of " + point.describe()
+                            + ". No change log and no snapshot has them, and "
                             + (history.isPresent() ? "etcd has compacted them." : "etcd's own history has no times."),
                     BotCommand.changes(request.keys()) + " lists the deletions that I can still see, each with its"
                             + " revision. To use a snapshot of your own, copy it into "
@@ -162,7 +163,8 @@ record PastKeysFinder(
         var file = index.ports()
                 .findSnapshot(name)
                 .orElseThrow(() -> new KeysUnavailable(
-                        "`" + name + "` is no time, no revision, and no snapshot in " + index.ports().folder().path() + ".",
+                        "`" + name + "` is no time, no revision, and no snapshot in "
+                                + index.ports().folder().path() + ".",
                         "Ask again with a time in UTC, a revision, or a name that `snapshots` lists."));
         var damage = index.ports().tester().findDamage(file, cancel);
         if (damage.isPresent()) {
@@ -176,14 +178,16 @@ record PastKeysFinder(
         var revision = Math.clamp(wanted, ending.compactRevision(), ending.revision());
         var all = new ArrayList<>(warnings);
         if (file.isOfAnotherTool() || !file.provenance().cluster().stream().allMatch(request.cluster()::equals)) {
-            all.add("WARNING: I cannot confirm that this snapshot is of the cluster that answers now. Check where it is from.");
+            all.add("WARNING: I cannot confirm that this snapshot is of the cluster that answers now. Check where it"
+                    + " is from.");
         }
         var origin = "the snapshot `" + name + "`" + (file.isOfAnotherTool() ? "" : " of " + Utc.day(file.at()));
         return new PastKeys(
                 revision,
                 origin,
                 all,
-                (selection, collector) -> StoredKeys.scan(path, revision, selection::matches, collector::offerWithValue));
+                (selection, collector) ->
+                        StoredKeys.scan(path, revision, selection::matches, collector::offerWithValue));
     }
 
     static KeysUnavailable toException(SnapshotProvider.Failed failed) {

@@ -164,7 +164,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
                 clusters.values().stream()
                         .filter(cluster -> cluster.scheduled().isEmpty())
                         .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
-                clusters.values().forEach(cluster -> runCatching(() -> deleteUnusedKeys(cluster.known().ports()), () -> {}));
+                clusters.values()
+                        .forEach(cluster -> runCatching(
+                                () -> deleteUnusedKeys(cluster.known().ports()), () -> {}));
             }
         } finally {
             busySince = Optional.empty();

@@ -14,7 +14,23 @@ final class KeyPatternTest {
     @Test
     void every_key_is_read_back_from_a_word_that_is_only_text() {
         var random = new Random(1);
-        var pieces = List.of("/", "*", "\\x41", "\\", ".", "-", "`", "@here", "<!channel>", " ", "\n", "\0", "\u00ff", "a", "://", "www.");
+        var pieces = List.of(
+                "/",
+                "*",
+                "\\x41",
+                "\\",
+                ".",
+                "-",
+                "`",
+                "@here",
+                "<!channel>",
+                " ",
+                "\n",
+                "\0",
+                "\u00ff",
+                "a",
+                "://",
+                "www.");
 
         for (var round = 0; round < 5000; round++) {
             var key = random.ints(1 + random.nextInt(5), 0, pieces.size())
@@ -47,12 +63,15 @@ final class KeyPatternTest {
         "/other/configmaps/shop/app, false"
     })
     void a_namespace_covers_its_own_objects_only(String key, boolean isInside) {
-        assertThat(KubernetesKeys.isInNamespace(key, "/registry/namespaces/shop")).isEqualTo(isInside);
+        assertThat(KubernetesKeys.isInNamespace(key, "/registry/namespaces/shop"))
+                .isEqualTo(isInside);
     }
 
     @Test
     void an_api_server_may_have_a_prefix_of_its_own() {
-        assertThat(KubernetesKeys.isInNamespace("/tenant_a/secrets/default/db", "/tenant_a/namespaces/default")).isTrue();
-        assertThat(KubernetesKeys.findPrefixOfNamespace("/registry/configmaps/namespaces/app")).isEmpty();
+        assertThat(KubernetesKeys.isInNamespace("/tenant_a/secrets/default/db", "/tenant_a/namespaces/default"))
+                .isTrue();
+        assertThat(KubernetesKeys.findPrefixOfNamespace("/registry/configmaps/namespaces/app"))
+                .isEmpty();
     }
 }

@@ -32,8 +32,12 @@ final class KubernetesValueTest {
 
     @Test
     void an_owner_is_seen_only_in_the_objects_own_metadata() {
-        assertThat(customResource("'metadata':{'ownerReferences':[{'uid':'1'}]}").hasOwner()).isTrue();
-        assertThat(customResource("'metadata':{},'spec':{'ownerReferences':[{'uid':'1'}]}").hasOwner()).isFalse();
+        assertThat(customResource("'metadata':{'ownerReferences':[{'uid':'1'}]}")
+                        .hasOwner())
+                .isTrue();
+        assertThat(customResource("'metadata':{},'spec':{'ownerReferences':[{'uid':'1'}]}")
+                        .hasOwner())
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -109,7 +109,10 @@ final class ModelClient implements AutoCloseable {
     /// For a cluster that others write to. The model does not follow it.
     void putBesideOthers(String key, String value) {
         var _ = KVGrpc.newBlockingStub(channel)
-                .put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build());
+                .put(PutRequest.newBuilder()
+                        .setKey(bytes(key))
+                        .setValue(bytes(value))
+                        .build());
     }
 
     void deleteBesideOthers(String key) {

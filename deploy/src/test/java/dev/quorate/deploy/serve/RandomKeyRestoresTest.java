@@ -57,7 +57,8 @@ final class RandomKeyRestoresTest {
         var seed = first;
 
         try (var etcd = new OneEtcd(home.resolve("etcd"), "--max-txn-ops=12");
-                var port = new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), home), new SystemClock());
+                var port =
+                        new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), home), new SystemClock());
                 var writer = port.openKeyWriter(etcd.url(), Await.DEADLINE);
                 var client = new ModelClient(etcd.url())) {
             do {
@@ -99,7 +100,9 @@ final class RandomKeyRestoresTest {
             this.etcd = etcd;
             this.client = client;
             prefix = "/" + seed + "/";
-            names = IntStream.range(0, 1 + random.nextInt(50)).mapToObj(number -> prefix + number).toList();
+            names = IntStream.range(0, 1 + random.nextInt(50))
+                    .mapToObj(number -> prefix + number)
+                    .toList();
             compacts = random.nextInt(3) == 0;
         }
 
@@ -127,17 +130,25 @@ final class RandomKeyRestoresTest {
             assertThat(copy.keys()).isEqualTo(names.size());
 
             var aborts = random.nextBoolean();
-            var restored = execute(new Action.RestoreKeys(copy.path(), copy.sha256(), copy.keys()), aborts ? 1 + random.nextInt(4) : 1000);
+            var restored = execute(
+                    new Action.RestoreKeys(copy.path(), copy.sha256(), copy.keys()),
+                    aborts ? 1 + random.nextInt(4) : 1000);
             restored.ifPresent(this::checkRestored);
             if (aborts) {
-                checkRemoved(execute(new Action.RemoveRestoredKeys(copy.path(), copy.sha256()), 1000).orElseThrow());
+                checkRemoved(execute(new Action.RemoveRestoredKeys(copy.path(), copy.sha256()), 1000)
+                        .orElseThrow());
             } else {
                 assertThat(restored).isPresent();
             }
 
             var found = new TreeMap<String, String>();
-            etcd.scan(KeyRange.of(new KeyPattern(prefix, true)), NOW, true, stored ->
-                    found.put(stored.name(), StandardCharsets.UTF_8.decode(stored.value()).toString()));
+            etcd.scan(
+                    KeyRange.of(new KeyPattern(prefix, true)),
+                    NOW,
+                    true,
+                    stored -> found.put(
+                            stored.name(),
+                            StandardCharsets.UTF_8.decode(stored.value()).toString()));
             assertThat(found).isEqualTo(expected);
             KeyFolder.delete(Path.of(copy.path()));
         }
@@ -169,7 +180,9 @@ final class RandomKeyRestoresTest {
             var claimed = count("I restored (\\d+)", answer);
 
             assertThat(written).as(answer).hasSizeBetween(claimed, claimed + unknown);
-            assertThat(claimed + count("I left (\\d+)", answer) + unknown).as(answer).isEqualTo(names.size());
+            assertThat(claimed + count("I left (\\d+)", answer) + unknown)
+                    .as(answer)
+                    .isEqualTo(names.size());
             assertThat(names.stream().filter(key -> !written.contains(key) && !touchedByClient.contains(key)))
                     .as("left out without a reason: " + answer)
                     .hasSizeLessThanOrEqualTo(unknown);
@@ -232,20 +245,30 @@ final class RandomKeyRestoresTest {
 
         @Override
         public Result putIfAbsent(List<KeyValueFields> keys) {
-            return send(keys.size(), () -> etcd.putIfAbsent(keys), () -> keys.forEach(stored -> {
-                var key = stored.name();
-                assertThat(expected.put(key, oldValue(key))).as("overwritten: " + key).isNull();
-                assertThat(written.add(key)).as("written twice: " + key).isTrue();
-                writtenAndUnchanged.add(key);
-            }));
+            return send(
+                    keys.size(),
+                    () -> etcd.putIfAbsent(keys),
+                    () -> keys.forEach(stored -> {
+                        var key = stored.name();
+                        assertThat(expected.put(key, oldValue(key)))
+                                .as("overwritten: " + key)
+                                .isNull();
+                        assertThat(written.add(key)).as("written twice: " + key).isTrue();
+                        writtenAndUnchanged.add(key);
+                    }));
         }
 
         @Override
         public Result deleteIfUnchanged(List<String> keys, long modRevision) {
-            return send(keys.size(), () -> etcd.deleteIfUnchanged(keys, modRevision), () -> keys.forEach(key -> {
-                assertThat(writtenAndUnchanged.remove(key)).as("a client's key is deleted: " + key).isTrue();
-                expected.remove(key);
-            }));
+            return send(
+                    keys.size(),
+                    () -> etcd.deleteIfUnchanged(keys, modRevision),
+                    () -> keys.forEach(key -> {
+                        assertThat(writtenAndUnchanged.remove(key))
+                                .as("a client's key is deleted: " + key)
+                                .isTrue();
+                        expected.remove(key);
+                    }));
         }
 
         @Override

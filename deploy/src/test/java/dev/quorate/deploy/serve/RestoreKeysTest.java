@@ -70,7 +70,8 @@ final class RestoreKeysTest {
 
     private void startBotWithLog() {
         startBot(WITH_LOG);
-        Await.until("the first snapshot", () -> !listFiles("snapshots/lab", ".db").isEmpty());
+        Await.until(
+                "the first snapshot", () -> !listFiles("snapshots/lab", ".db").isEmpty());
     }
 
     @AfterEach
@@ -82,16 +83,18 @@ final class RestoreKeysTest {
 
     private List<Path> listFiles(String folder, String suffix) throws IOException {
         try (var files = Files.walk(home.resolve("bot"))) {
-            return files.filter(file -> file.resolveSibling("").endsWith(folder) && file.toString().endsWith(suffix))
+            return files.filter(file -> file.resolveSibling("").endsWith(folder)
+                            && file.toString().endsWith(suffix))
                     .toList();
         }
     }
 
     private String say(String person, String words) {
-        var said = words.startsWith("approve") || words.equals("abort") ? bot.says(person, words) : bot.says(person, words, "--no-wait");
+        var said = words.startsWith("approve") || words.equals("abort")
+                ? bot.says(person, words)
+                : bot.says(person, words, "--no-wait");
         said.awaits("the end of `" + words + "`", said::hasEnded);
         heard.append(said.text());
-        System.out.println("> " + words + "\n" + said.text());
         return said.text().replaceAll("\\s+", " ");
     }
 
@@ -143,7 +146,8 @@ final class RestoreKeysTest {
 
         var card = say("alice", "restore keys /shop/ from revision " + before + " because of a typo");
         assertThat(card).contains("9 keys come back", "my change log", "1 key exists now", "1 key is left out");
-        assertThat(say("alice", card.replaceFirst(".*?(approve [0-9a-f]{8}).*", "$1"))).doesNotContain("I restored");
+        assertThat(say("alice", card.replaceFirst(".*?(approve [0-9a-f]{8}).*", "$1")))
+                .doesNotContain("I restored");
         assertThat(read("/shop")).containsOnlyKeys("/shop/3");
         etcd.ctl("put", "/shop/4", "after the card");
 
@@ -182,11 +186,15 @@ final class RestoreKeysTest {
         startEtcd();
         put("/shop/", 3);
         startBot("watch: true");
-        Await.until("the watch", () -> say("alice", "preview restore keys /shop/ from " + Instant.now()).contains("3 keys exist"));
+        Await.until(
+                "the watch",
+                () -> say("alice", "preview restore keys /shop/ from " + Instant.now())
+                        .contains("3 keys exist"));
         var moment = Instant.now();
         delete("/shop/");
 
-        assertThat(say("alice", "preview restore keys /shop/ from " + moment)).contains("3 keys come back", "has no times");
+        assertThat(say("alice", "preview restore keys /shop/ from " + moment))
+                .contains("3 keys come back", "has no times");
     }
 
     @Test
@@ -202,7 +210,8 @@ final class RestoreKeysTest {
         client.compact(client.revision());
 
         assertThat(say("alice", "preview restore keys /shop/ from " + name)).contains("2 keys come back");
-        assertThat(say("alice", "preview restore keys /shop/ from " + last)).contains("2 keys come back", "I have only the snapshot");
+        assertThat(say("alice", "preview restore keys /shop/ from " + last))
+                .contains("2 keys come back", "I have only the snapshot");
         assertThat(say("alice", "preview restore keys /shop/ from nowhere.db")).contains("is no time, no revision");
         assertThat(approve(say("alice", "restore keys /shop/ from " + first))).contains("I restored 3 keys.");
         assertThat(read("/shop/")).containsOnlyKeys("/shop/0", "/shop/1", "/shop/2");
@@ -212,9 +221,11 @@ final class RestoreKeysTest {
     void a_namespace_returns_as_it_was_before_it_began_to_terminate() throws Exception {
         startEtcd();
         var namespace = "/registry/namespaces/shop";
-        var objects = List.of("/registry/deployments/shop/web", "/registry/configmaps/shop/app", "/registry/pods/shop/web-1");
+        var objects =
+                List.of("/registry/deployments/shop/web", "/registry/configmaps/shop/app", "/registry/pods/shop/web-1");
         startBotWithLog();
-        for (var key : Stream.concat(Stream.of(namespace, "/registry/configmaps/shop2/app"), objects.stream()).toList()) {
+        for (var key : Stream.concat(Stream.of(namespace, "/registry/configmaps/shop2/app"), objects.stream())
+                .toList()) {
             client.put(key, KubernetesValues.protobuf("x", false));
         }
         var before = client.revision();
@@ -228,16 +239,22 @@ final class RestoreKeysTest {
         assertThat(say("alice", "restore keys " + namespace + " from " + amid)).contains("still terminating");
         delete(namespace);
         compactAfterLog();
-        assertThat(say("alice", "preview restore keys /registry/pods/shop/ from " + amid)).contains("had begun to delete it");
+        assertThat(say("alice", "preview restore keys /registry/pods/shop/ from " + amid))
+                .contains("had begun to delete it");
         assertThat(say("alice", "preview restore keys /registry/pods/shop/ from " + before))
                 .contains("restore keys " + namespace + " from " + before);
 
         var card = say("alice", "restore keys " + namespace + " from " + amid);
-        assertThat(card).contains("4 keys come back as they were at revision " + before, "owner is gone", "deleted volume");
+        assertThat(card)
+                .contains("4 keys come back as they were at revision " + before, "owner is gone", "deleted volume");
         approve(card);
-        assertThat(etcd.ctl("get", "--prefix", "/registry/", "--keys-only").lines().filter(key -> !key.isEmpty()))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of(namespace), objects.stream()).toList());
-        assertThat(etcd.ctl("get", namespace, "--print-value-only")).isEqualTo(KubernetesValues.protobuf("x", false) + "\n");
+        assertThat(etcd.ctl("get", "--prefix", "/registry/", "--keys-only")
+                        .lines()
+                        .filter(key -> !key.isEmpty()))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(Stream.of(namespace), objects.stream()).toList());
+        assertThat(etcd.ctl("get", namespace, "--print-value-only"))
+                .isEqualTo(KubernetesValues.protobuf("x", false) + "\n");
     }
 
     @Test
@@ -264,7 +281,9 @@ final class RestoreKeysTest {
         delete("/big/");
         startBot("");
 
-        assertThat(say("alice", "restore keys /big/ from " + before)).contains("NOSPACE", "save snapshot").doesNotContain("approve ");
+        assertThat(say("alice", "restore keys /big/ from " + before))
+                .contains("NOSPACE", "save snapshot")
+                .doesNotContain("approve ");
         assertThat(approve(say("alice", "restore keys /big/39 from " + before))).contains("I restored 1 key.");
     }
 
@@ -276,7 +295,10 @@ final class RestoreKeysTest {
         startBot("");
         var card = say("alice", "restore keys /shop/ from " + before);
         var file = listFiles("keys", ".keys").getFirst();
-        Files.writeString(file, Files.readString(file, StandardCharsets.ISO_8859_1).replace(SECRET + 2, "attacked!"), StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                file,
+                Files.readString(file, StandardCharsets.ISO_8859_1).replace(SECRET + 2, "attacked!"),
+                StandardCharsets.ISO_8859_1);
 
         assertThat(approve(card)).contains("not the one that was approved");
         assertThat(read("/shop/")).isEmpty();
@@ -291,7 +313,10 @@ final class RestoreKeysTest {
         delete("/shop/");
         startBot("");
 
-        assertThat(say("alice", "restore keys /shop/ from " + before)).contains("1 key comes back").doesNotContain("channel");
-        assertThat(say("bob", "preview restore keys /shop/ from " + before)).contains("/shop/\\x3c\\x21channel\\x3e\\x20\\x60x\\x60");
+        assertThat(say("alice", "restore keys /shop/ from " + before))
+                .contains("1 key comes back")
+                .doesNotContain("channel");
+        assertThat(say("bob", "preview restore keys /shop/ from " + before))
+                .contains("/shop/\\x3c\\x21channel\\x3e\\x20\\x60x\\x60");
     }
 }

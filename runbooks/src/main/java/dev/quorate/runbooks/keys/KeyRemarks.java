@@ -31,12 +31,14 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
 
     String explainEmpty() {
         var leftOut = describeLeftOut();
-        return (leftOut.isEmpty() ? "No key matched " : "No key would come back for ") + keys.pattern() + " at revision "
-                + keys.revision() + ", in " + keys.origin() + "." + leftOut;
+        return (leftOut.isEmpty() ? "No key matched " : "No key would come back for ") + keys.pattern()
+                + " at revision " + keys.revision() + ", in " + keys.origin() + "." + leftOut;
     }
 
     private String describeNamespace() {
-        return keys.kubernetes().filter(DeletedKeys.Kubernetes::isWholeNamespace).isPresent()
+        return keys.kubernetes()
+                        .filter(DeletedKeys.Kubernetes::isWholeNamespace)
+                        .isPresent()
                 ? " That covers the namespace and its objects, before it began to terminate."
                 : "";
     }
@@ -44,7 +46,8 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
     private String describeLeftOut() {
         var left = keys.leftOut();
         return describe(left.existing(), "exists now, and stays as it is", "exist now, and stay as they are")
-                + describe(left.leased(), "is left out, because it had a lease", "are left out, because they had a lease")
+                + describe(
+                        left.leased(), "is left out, because it had a lease", "are left out, because they had a lease")
                 + describe(
                         left.terminating(),
                         "is left out, because Kubernetes had begun to delete it",
@@ -61,8 +64,10 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
 
     private void warnOfKubernetes(DeletedKeys.Kubernetes objects, Remarks.Builder remarks) {
         if (objects.withoutNamespace() > 0) {
-            var namespace = KubernetesKeys.findNamespaceKey(keys.pattern().key() + (keys.pattern().isPrefix() ? "x" : ""))
-                    .filter(_ -> !keys.pattern().isPrefix() || !keys.pattern().key().contains("/namespaces/"))
+            var namespace = KubernetesKeys.findNamespaceKey(
+                            keys.pattern().key() + (keys.pattern().isPrefix() ? "x" : ""))
+                    .filter(_ ->
+                            !keys.pattern().isPrefix() || !keys.pattern().key().contains("/namespaces/"))
                     .orElse("/registry/namespaces/NAME");
             remarks.add(
                     Remark.Kind.WARNING,
@@ -72,13 +77,15 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
         }
         remarks.add(
                 Remark.Kind.WARNING,
-                "Kubernetes deletes an object again if its owner is gone. The contents of a deleted volume do not come back.");
+                "Kubernetes deletes an object again if its owner is gone. The contents of a deleted volume do not come"
+                        + " back.");
         if (objects.owned() > 0) {
             remarks.add(
                     Remark.Kind.WARNING,
                     Amounts.count(objects.owned(), "object has", "objects have")
-                            + " an owner. kube-controller-manager remembers deleted owners, and may delete their objects"
-                            + " even when they are back. To keep such objects, restart it before you approve.");
+                            + " an owner. kube-controller-manager remembers deleted owners, and may delete their"
+                            + " objects even when they are back. To keep such objects, restart it before you"
+                            + " approve.");
         }
     }
 }

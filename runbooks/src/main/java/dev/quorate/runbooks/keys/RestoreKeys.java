@@ -60,7 +60,8 @@ public final class RestoreKeys extends BuiltInRunbook {
         return PlanPipeline.planWithQuorum(ask, seen, now -> {
             var keys = seen.exam().deletedKeys();
             if (keys.isEmpty()) {
-                return refusals.refuse(RefusalCode.CLUSTER_UNREACHABLE, "I could not read its keys.", Remedy.diagnose());
+                return refusals.refuse(
+                        RefusalCode.CLUSTER_UNREACHABLE, "I could not read its keys.", Remedy.diagnose());
             }
             var refusal = findRefusal(now, keys.get(), refusals);
             return refusal.isPresent() ? refusal.get() : plan(now, keys.get());
@@ -98,7 +99,9 @@ public final class RestoreKeys extends BuiltInRunbook {
         return Optional.of(refusals.refuse(
                 RefusalCode.QUOTA_EXCEEDED,
                 "etcd could raise the alarm NOSPACE: " + why + ". " + keepCopy(keys),
-                Remedy.ofCommand("Ask for a longer prefix, or make room. First see what fills the database.", BotCommand.SPACE)));
+                Remedy.ofCommand(
+                        "Ask for a longer prefix, or make room. First see what fills the database.",
+                        BotCommand.SPACE)));
     }
 
     /// Whatever the person does next may take until the next compaction, or be one.
@@ -117,7 +120,8 @@ public final class RestoreKeys extends BuiltInRunbook {
         var ask = now.ask();
         var copy = keys.copy();
         var write = new Step(
-                "Write " + Amounts.count(copy.keys(), "key") + Amounts.plural(copy.keys(), ", only if it", ", each only if it") + " is absent",
+                "Write " + Amounts.count(copy.keys(), "key")
+                        + Amounts.plural(copy.keys(), ", only if it", ", each only if it") + " is absent",
                 Risk.CHANGING,
                 ask.cluster().value(),
                 new Check.Anything(),

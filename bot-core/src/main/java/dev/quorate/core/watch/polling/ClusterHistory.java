@@ -183,7 +183,9 @@ public final class ClusterHistory {
 
     /// Returns the last revision that was noted by this time. These notes are not stored.
     public synchronized Optional<ChangeLogState.Position> findRevisionAt(Instant time) {
-        return revisions.reversed().stream().filter(noted -> !noted.at().isAfter(time)).findFirst();
+        return revisions.reversed().stream()
+                .filter(noted -> !noted.at().isAfter(time))
+                .findFirst();
     }
 
     private static Past.Point toPoint(EndpointView view, MemberSeries series, Instant at) {
