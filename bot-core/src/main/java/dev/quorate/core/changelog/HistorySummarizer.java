@@ -33,6 +33,9 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
         var earliest = Math.max(1, last - policy.maxRevisions());
         var oldest = etcd.readKeys(endpoint, TIMEOUT, keys -> findOldestRevision(keys, earliest, last))
                 .orElseThrow(() -> new IOException(endpoint + " did not answer"));
+        if (oldest == last) {
+            throw new IOException("etcd shows me no revision before the current one, as after a compaction");
+        }
         try (var watch = etcd.openChangeWatch(endpoint)) {
             var sample = new Backlog(watch, Math.max(oldest, last - BacklogPolicy.MIN_SAMPLE_REVISIONS), last);
             for (var next = sample.next(); next.isPresent(); next = sample.next()) {

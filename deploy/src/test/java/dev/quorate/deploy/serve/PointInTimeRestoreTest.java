@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.changelog.ChangeLogFile;
@@ -148,9 +149,8 @@ final class PointInTimeRestoreTest {
                         .containsExactly("/shop/ from " + compacted));
 
         client.compact(last);
-        var afterwards = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL);
-        assertThat(afterwards.after()).isEqualTo(last);
-        assertThat(afterwards.summary().deletions()).isEmpty();
+        assertThatThrownBy(() -> bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL))
+                .hasMessageContaining("compaction");
     }
 
     @Test

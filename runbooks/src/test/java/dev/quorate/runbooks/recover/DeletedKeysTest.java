@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.stage.Golden;
@@ -104,11 +105,9 @@ class DeletedKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "5000,restore keys * from before.db",
-        "300000,restore keys * from before.db;restore cluster from before.db"
-    })
-    void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss(long keys, String commands) {
+    @CsvSource({"0,restore keys * from before.db", "1,restore keys * from before.db;restore cluster from before.db"})
+    void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss(long overLimit, String commands) {
+        var keys = KeyStager.MAX_KEYS + overLimit + 12;
         var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
                 .with(Provenance.by(Provenance.Maker.SCHEDULE)
                         .with(new Proof(
