@@ -10,11 +10,13 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Permit;
+import dev.quorate.core.keys.KeyRestorer;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.host.script.HostScript;
@@ -44,8 +46,8 @@ import org.junit.jupiter.api.Test;
 /// adds to what a reviewer must read, in docs/operating/security.md.
 @Tag("house")
 final class PermitRulesTest {
-    private static final Set<String> ACTING_METHODS = Set.of("call", "execute", "executeAndObserve");
-    private static final Set<String> CHANGING_CODE = Set.of("HostActionRunner", "MutatingCalls", "PodActionRunner");
+    private static final Set<String> ACTING_METHODS = Set.of("call", "execute", "executeAndObserve", "openKeyWriter");
+    private static final Set<String> CHANGING_CODE = Set.of("HostActionRunner", "MutatingCalls", "GrpcKeyValueWriter", "PodActionRunner");
 
     private final JavaClasses all = CompiledClasses.everyone();
 
@@ -104,6 +106,18 @@ final class PermitRulesTest {
     }
 
     @Test
+    void only_the_restorer_sends_a_transaction_and_only_cluster_ports_starts_it() {
+        assertThat(namesOf(originsOf(all, PermitRulesTest::changesKeys)))
+                .containsExactly("KeyRestorer", "LeaderOnlyKeyWriter");
+        assertThat(namesOf(originsOf(all, access -> calls(access, KeyRestorer.class, "execute"))))
+                .containsExactly("ClusterPorts");
+    }
+
+    private static boolean changesKeys(JavaAccess<?> access) {
+        return calls(access, KeyValueWriter.class, "putIfAbsent") || calls(access, KeyValueWriter.class, "deleteIfUnchanged");
+    }
+
+    @Test
     void only_votes_and_orders_take_a_permit_from_a_decision() {
         assertThat(namesOf(originsOf(all, PermitRulesTest::takesPermit)))
                 .containsExactly("Permitted", "RunControlHandler", "RunResumer", "VoteHandler");
@@ -125,6 +139,7 @@ final class PermitRulesTest {
                         "PodHosts.executeAndObserve",
                         "GrpcEtcd.<init>",
                         "GrpcEtcd.call",
+                        "GrpcEtcd.openKeyWriter",
                         "GrpcEtcd.save");
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
@@ -54,6 +55,8 @@ class CardsTest {
         ofSpace();
         var renewal = CertificateFiles.renewalWith(9);
         add("certificates that end soon", renewal, PlanText.card(renewal));
+        var keys = (Plan) RestoredKeys.plan(Scene.of(3), 50_000, new DeletedKeys.Kubernetes(true, 0, 4));
+        add("a deleted namespace", keys, PlanText.card(keys));
         Golden.matches("cards", String.join("\n\n", cards));
         Golden.matches("explanations", String.join("\n\n", explanations));
 

@@ -16,8 +16,6 @@ final class StepResultText {
         return switch (action) {
             case Action.Look _ -> Optional.empty();
             case Action.OnCluster call -> Optional.of(describeCall(call, members));
-            case Action.RestoreKeys _ -> Optional.of("Restored the keys that were absent");
-            case Action.RemoveRestoredKeys _ -> Optional.of("Deleted the restored keys that nobody had changed");
             case Action.OnHost work -> Optional.of(describeWork(work) + " on " + work.host());
         };
     }
@@ -40,6 +38,8 @@ final class StepResultText {
             case Action.DisarmNoSpace _ -> "Disarmed the NOSPACE alarm";
             case Action.DisarmAlarms _ -> "Disarmed the alarms";
             case Action.Compact compact -> "Compacted the history up to revision " + compact.revision();
+            case Action.RestoreKeys _ -> "Restored the keys that were absent";
+            case Action.RemoveRestoredKeys _ -> "Deleted the restored keys that nobody had changed";
             case Action.Defragment one -> "Defragmented " + one.endpoint().host();
         };
     }

@@ -97,7 +97,7 @@ final class StoppedHostsText {
             }
             case Action.PutBack(var host, _, _) -> hostsWithData.add(host);
             case Action.RestoreData made -> restoredHosts.add(made.host());
-            case Action.OnHost _, Action.OnCluster _, Action.OnKeys _, Action.Look _ -> {}
+            case Action.OnHost _, Action.OnCluster _, Action.Look _ -> {}
         }
     }
 

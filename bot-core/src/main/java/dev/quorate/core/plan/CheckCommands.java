@@ -39,8 +39,8 @@ record CheckCommands(StepEndpoints endpoints, Generation generation) {
                     SpaceCheck.Compacted _,
                     CureCheck.OwnedBy _,
                     CertificateCheck _,
-                    KeyCheck.Written _,
-                    KeyCheck.Removed _,
+                    KeyCheck.KeysWritten _,
+                    KeyCheck.KeysRemoved _,
                     VolumeCheck _ -> List.of();
             case PodCheck onPod ->
                 shows("kubectl -n " + onPod.pod().namespace() + " get pod "
@@ -55,7 +55,7 @@ record CheckCommands(StepEndpoints endpoints, Generation generation) {
                     CureCheck.SafeToStart _,
                     CureCheck.NotAhead _,
                     CureCheck.NeverJoined _,
-                    KeyCheck.FitQuota _,
+                    KeyCheck.KeysFitQuota _,
                     SpaceCheck.MayBlock _,
                     SpaceCheck.BelowQuota _,
                     SpaceCheck.Replayed _,

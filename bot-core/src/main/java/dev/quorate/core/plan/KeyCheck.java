@@ -11,10 +11,13 @@ import java.util.Set;
 public sealed interface KeyCheck extends Check {
 
     /// Keys of this size leave each member's database below its quota.
-    record FitQuota(long bytes) implements KeyCheck {
+    record KeysFitQuota(long bytes) implements KeyCheck {
 
         /// A value can leave nearly half of its pages empty.
         private static final int PAGE_OVERHEAD = 2;
+
+        /// Any client may write this much at once, so an unknown quota is no reason to refuse it.
+        private static final int ORDINARY_WRITE_BYTES = 1 << 20;
 
         @Override
         public String words() {
@@ -41,10 +44,11 @@ public sealed interface KeyCheck extends Check {
             var limit = database.quota().orElse(quota.bytes());
             var needed = PAGE_OVERHEAD * bytes;
 
-            if (!MemberQuota.isNearlyFull(Math.max(database.fileBytes(), database.usedBytes() + needed), limit)) {
+            var isAssumed = database.quota().isEmpty() && quota.source() == MemberQuota.Source.DEFAULT;
+            if (!MemberQuota.isNearlyFull(Math.max(database.fileBytes(), database.usedBytes() + needed), limit)
+                    || (isAssumed && bytes <= ORDINARY_WRITE_BYTES)) {
                 return Optional.empty();
             }
-            var isAssumed = database.quota().isEmpty() && quota.source() == MemberQuota.Source.DEFAULT;
             return Optional.of(Verdict.never("the keys need up to " + Amounts.bytes(needed) + ", and the database of "
                     + database.where() + " has " + Amounts.bytes(database.fileBytes()) + " of its quota of "
                     + Amounts.bytes(limit)
@@ -54,7 +58,7 @@ public sealed interface KeyCheck extends Check {
 
     /// Each key was written, or was found to exist. Clients may have changed any of them since, so no observation
     /// shows that, and only the action's answer does. After a lost answer the action goes on from its journal.
-    record Written() implements KeyCheck {
+    record KeysWritten() implements KeyCheck {
 
         @Override
         public String words() {
@@ -73,7 +77,7 @@ public sealed interface KeyCheck extends Check {
     }
 
     /// The same for the undo.
-    record Removed() implements KeyCheck {
+    record KeysRemoved() implements KeyCheck {
 
         @Override
         public String words() {

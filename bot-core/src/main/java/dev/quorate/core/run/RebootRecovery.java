@@ -296,7 +296,6 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                     Action.SendSnapshot _,
                     PodAction _,
                     Action.OnCluster _,
-                    Action.OnKeys _,
                     Action.Look _ -> HostEffect.LASTING;
         };
     }

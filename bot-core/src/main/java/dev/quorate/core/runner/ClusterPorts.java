@@ -76,9 +76,9 @@ public final class ClusterPorts {
                         .findFirst()
                         .map(focus -> hosts.executeAndObserve(onHost, focus, deadline))
                         .orElseGet(() -> ActionResult.withoutView(hosts.execute(onHost, deadline)));
+            case Action.OnKeys onKeys -> ActionResult.withoutView(changeKeys(onKeys, seen, saving));
             case Action.OnCluster onCluster ->
                 ActionResult.withoutView(callEtcd(onCluster, plan, seen, deadline, saving));
-            case Action.OnKeys onKeys -> ActionResult.withoutView(changeKeys(onKeys, seen, saving));
         };
     }
 

@@ -53,7 +53,7 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
                         .findFirst()
                         .<Change>map(voter -> new Change.Stop(voter.id()))
                         .orElse(new Change.None());
-            case Action.Look _, Action.OnCluster _, Action.OnKeys _, Action.OnHost _ -> action.change();
+            case Action.Look _, Action.OnCluster _, Action.OnHost _ -> action.change();
         };
     }
 
@@ -68,6 +68,8 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
             case Action.DisarmAlarms _ -> Optional.of(new EtcdCall.DisarmAlarms());
             case Action.DisarmNoSpace _ -> Optional.of(new EtcdCall.DisarmNoSpace());
             case Action.Compact(_, var revision) -> Optional.of(new EtcdCall.Compact(revision));
+            // These are many calls, over a connection of their own.
+            case Action.OnKeys _ -> Optional.empty();
             case Action.Defragment _ -> Optional.of(new EtcdCall.Defragment());
             case Action.DisarmCorrupt _ -> Optional.of(new EtcdCall.DisarmCorrupt());
             case Action.Promote(var url) -> findMemberId(url, health).map(EtcdCall.Promote::new);

@@ -631,6 +631,10 @@ class CheckTest {
                 row("running", new RestartCheck.Resumed(HOST, "etcd2.service"), Scene.of(3), "holds", "is active"),
                 row("as large", new SpaceCheck.Shrunk(Scene.id(2), 1), Scene.of(3), "not", "still has"),
                 row("unconfirmed", new SpaceCheck.Compacted(Scene.id(2), 41), Scene.of(3), "not", "not confirmed"),
+                row("room for keys", new KeyCheck.KeysFitQuota(1000), Scene.of(3), "holds", "has room"),
+                row("too many keys", new KeyCheck.KeysFitQuota(1L << 30), Scene.of(3), "never", "need up to 2.0 GiB"),
+                row("keys unconfirmed", new KeyCheck.KeysWritten(), Scene.of(3), "not", "may still be missing"),
+                row("removal unconfirmed", new KeyCheck.KeysRemoved(), Scene.of(3), "not", "may still be there"),
                 row("caught up", new SpaceCheck.Replayed(Scene.peer(2)), Scene.of(3), "holds", "has caught up"),
                 row(
                         "small",

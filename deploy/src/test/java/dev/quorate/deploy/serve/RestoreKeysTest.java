@@ -6,6 +6,7 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.database.KubernetesValues;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +40,7 @@ final class RestoreKeysTest {
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final StringBuilder heard = new StringBuilder();
+    private final AtomicInteger passes = new AtomicInteger(Integer.MAX_VALUE);
     private OneEtcd etcd;
     private ModelClient client;
     private ServedBot bot;
@@ -63,7 +66,15 @@ final class RestoreKeysTest {
             chats:
               console: {socket: chat.sock, allow-as: true}
             """.formatted(etcd.url(), settings));
-        bot = new ServedBot(folder, ClusterWiring.of(ConfigurationFile.read(file), new SystemClock()));
+        var wiring = ClusterWiring.of(ConfigurationFile.read(file), new SystemClock());
+        bot = new ServedBot(folder, cluster -> {
+            var ports = wiring.connect(cluster);
+            var gated = new LeaderOnlyEtcd(ports.etcd(), () -> {
+                Await.until("the test lets a transaction pass", () -> passes.get() > 0);
+                return passes.getAndDecrement() > 0;
+            });
+            return new ClusterConnector.OpenPorts(gated, ports.hosts(), ports.open());
+        });
         open.add(bot);
         Await.until("the console", bot::hasConsole);
     }
@@ -90,7 +101,7 @@ final class RestoreKeysTest {
     }
 
     private String say(String person, String words) {
-        var said = words.startsWith("approve") || words.equals("abort")
+        var said = words.matches("approve .*|abort|resume")
                 ? bot.says(person, words)
                 : bot.says(person, words, "--no-wait");
         said.awaits("the end of `" + words + "`", said::hasEnded);
@@ -161,6 +172,46 @@ final class RestoreKeysTest {
                 assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET);
             }
         }
+    }
+
+    /// Returns once two transactions are applied, and the run is stopped.
+    private void stopAmidKeys() throws IOException {
+        startEtcd();
+        var before = put("/shop/", 300);
+        delete("/shop/");
+        startBot("");
+        var card = say("alice", "restore keys /shop/ from " + before);
+
+        passes.set(1);
+        var run = bot.says("bob", card.replaceFirst(".*?(approve [0-9a-f]{8}).*", "$1"));
+        Await.until("the first transaction", () -> read("/shop/").size() == 128);
+        var stop = bot.says("alice", "stop");
+        stop.awaits("the stop is heard", () -> !stop.text().isEmpty());
+        passes.set(Integer.MAX_VALUE);
+        run.awaits("the run is stopped", run::hasEnded);
+        assertThat(run.text()).contains("I stopped after");
+        assertThat(read("/shop/")).hasSizeBetween(128, 256);
+        etcd.ctl("del", "/shop/0");
+        etcd.ctl("put", "/shop/1", "changed");
+        etcd.ctl("put", "/shop/299", "created");
+    }
+
+    @Test
+    void a_new_bot_goes_on_and_writes_no_key_again_that_a_client_has_deleted() throws Exception {
+        stopAmidKeys();
+        bot.close();
+        startBot("");
+
+        assertThat(say("bob", "resume")).contains("I restored 299 keys. I left 1 key alone");
+        assertThat(read("/shop/")).hasSize(299).doesNotContainKey("/shop/0").containsEntry("/shop/1", "changed");
+    }
+
+    @Test
+    void an_abort_leaves_only_what_clients_have_written() throws Exception {
+        stopAmidKeys();
+
+        assertThat(say("bob", "abort")).contains("1 stays, because a client has changed it");
+        assertThat(read("/shop/")).isEqualTo(Map.of("/shop/1", "changed", "/shop/299", "created"));
     }
 
     @Test

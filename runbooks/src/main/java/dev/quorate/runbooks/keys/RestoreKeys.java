@@ -113,7 +113,7 @@ public final class RestoreKeys extends BuiltInRunbook {
 
     private static Check fitQuota(DeletedKeys keys) {
         // etcd stores a revision and some numbers with each key.
-        return new KeyCheck.FitQuota(keys.copy().bytes() + 48L * keys.copy().keys());
+        return new KeyCheck.KeysFitQuota(keys.copy().bytes() + 48L * keys.copy().keys());
     }
 
     private static Plan plan(PlanContext now, DeletedKeys keys) {
@@ -126,11 +126,11 @@ public final class RestoreKeys extends BuiltInRunbook {
                 ask.cluster().value(),
                 new Check.Anything(),
                 new Action.RestoreKeys(copy.path(), copy.sha256(), copy.keys()),
-                new KeyCheck.Written(),
+                new KeyCheck.KeysWritten(),
                 new Undo.By(
                         "delete the keys that this run has written, and that nobody has changed since",
                         List.of(new Action.RemoveRestoredKeys(copy.path(), copy.sha256())),
-                        new KeyCheck.Removed()),
+                        new KeyCheck.KeysRemoved()),
                 WAIT_SECONDS);
 
         return now.planWithoutComparison(

@@ -101,7 +101,7 @@ final class SimulatedRun {
                 members.disks.stream()
                         .filter(disk -> Scene.id(disk.number).equals(id))
                         .forEach(this::remove);
-            case Action.OnHost _, Action.OnCluster _, Action.OnKeys _, Action.Look _ -> {}
+            case Action.OnHost _, Action.OnCluster _, Action.Look _ -> {}
         }
     }
 

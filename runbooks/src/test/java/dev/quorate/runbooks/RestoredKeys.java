@@ -1,0 +1,37 @@
+package dev.quorate.runbooks;
+
+import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.runbooks.keys.RestoreKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Keys as the bot has copied them for a plan.
+public final class RestoredKeys {
+
+    private RestoredKeys() {}
+
+    /// Returns the plan for 25 objects of a namespace, or its refusal.
+    public static Planned plan(Scene scene, long bytes, DeletedKeys.Kubernetes objects) {
+        var pattern = new KeyPattern("/registry/namespaces/shop", false);
+        var keys = new DeletedKeys(
+                pattern,
+                31,
+                "my change log",
+                false,
+                List.of(),
+                new DeletedKeys.Copy("prod-eu/keys/1.keys", "5e".repeat(32), 25, bytes),
+                new DeletedKeys.LeftOut(2, 70, 1, 0),
+                Optional.of(objects));
+        var slots = Map.<String, Ask.Argument>of(
+                "PREFIX", new Ask.ForName(pattern.word()), "WHEN", new Ask.ForName("02:02"));
+        var seen = scene.state();
+        return new RestoreKeys().plan(
+                new Ask("restore-keys", Scene.NAME, slots, Optional.of("it was the wrong cluster"), "alice"),
+                seen.with(seen.exam().withDeletedKeys(keys)));
+    }
+}
