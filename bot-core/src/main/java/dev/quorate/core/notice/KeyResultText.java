@@ -18,6 +18,13 @@ final class KeyResultText {
         return plan.actions(Action.OnKeys.class).findAny().isPresent();
     }
 
+    /// The step that writes keys can halt in its middle. Returns a sentence with a leading space if it has.
+    static String describeUnfinished(RunProgress progress) {
+        return appliesTo(progress.plan()) && progress.begun() > progress.verified() && progress.mark().step() == progress.begun()
+                ? " Some of the restored keys may be in etcd now."
+                : "";
+    }
+
     /// Returns the last answer about keys, if it is from the run's present direction.
     static Optional<String> of(RunProgress progress, List<RunEntry> entries) {
         return entries.reversed().stream()

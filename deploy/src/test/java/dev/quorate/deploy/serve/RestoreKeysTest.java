@@ -189,7 +189,7 @@ final class RestoreKeysTest {
         stop.awaits("the stop is heard", () -> !stop.text().isEmpty());
         passes.set(Integer.MAX_VALUE);
         run.awaits("the run is stopped", run::hasEnded);
-        assertThat(run.text()).contains("I stopped after");
+        assertThat(run.text()).contains("Some of the restored keys may be in etcd");
         assertThat(read("/shop/")).hasSizeBetween(128, 256);
         etcd.ctl("del", "/shop/0");
         etcd.ctl("put", "/shop/1", "changed");
