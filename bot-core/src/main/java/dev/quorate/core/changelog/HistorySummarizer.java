@@ -2,11 +2,13 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.KeyChange;
+import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Reads the changes that one member has not compacted yet, as far back as [BacklogPolicy] allows. That takes two
 /// watches: a short one shows how large the changes are.
@@ -24,6 +27,8 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     /// The history has no times, so the pause between two deletions is measured in revisions.
     private static final Duration TIME_PER_REVISION = Duration.ofMillis(200);
+    private static final int MAX_KEYS_FOR_LEASES = 50_000;
+
     /// In hexadecimal. Any key shows whether a revision can be read.
     private static final List<String> PROBE_KEYS = List.of("00");
 
@@ -43,11 +48,27 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
             }
         }
         var after = Math.max(oldest, last - policy.maxRevisions());
+        noteLeases(wanted, after, leased);
         var counter = new ChangeCounter(wanted, toTime(after), toTime(last));
         try (var watch = etcd.openChangeWatch(endpoint)) {
             counter.count(new Backlog(watch, after, last), leased);
         }
         return new ChangeSummary.OfHistory(counter.toSummary(true), after, last);
+    }
+
+    /// A lease that was given before the history begins shows only in the keys of its first revision.
+    private void noteLeases(KeyPattern wanted, long revision, LeasedKeys leased) throws IOException {
+        var left = new AtomicInteger(MAX_KEYS_FOR_LEASES);
+        try (var reader = etcd.openKeyReader(endpoint, TIMEOUT)) {
+            reader.scan(KeyRange.of(wanted.asPrefix()), revision, false, stored -> {
+                var _ = leased.note(stored);
+                if (left.decrementAndGet() == 0) {
+                    throw new KeyNameSet.TooManyKeys();
+                }
+            });
+        } catch (KeyNameSet.TooManyKeys _) {
+            // The expiry of a later key may count as a deletion. `restore keys` still leaves it out.
+        }
     }
 
     private static long findOldestRevision(KeySpace keys, long earliest, long last) {

@@ -20,6 +20,9 @@ public record DeletedKeys(
         LeftOut leftOut,
         Optional<Kubernetes> kubernetes) {
 
+    /// The most that one plan brings back.
+    public static final int MAX_KEYS = 200_000;
+
     public DeletedKeys {
         warnings = List.copyOf(warnings);
     }

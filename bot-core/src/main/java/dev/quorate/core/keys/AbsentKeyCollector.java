@@ -91,9 +91,9 @@ final class AbsentKeyCollector implements PastKeys.Collector {
     }
 
     private void add(KeyValueFields stored, KubernetesValue value) throws IOException {
-        if (file.keys() == KeyStager.MAX_KEYS) {
+        if (file.keys() == DeletedKeys.MAX_KEYS) {
             throw new KeysUnavailable(
-                    "More than " + KeyStager.MAX_KEYS + " keys would come back, which is my limit for one plan.",
+                    "More than " + DeletedKeys.MAX_KEYS + " keys would come back, which is my limit for one plan.",
                     KeyStager.NARROW_REQUEST);
         }
         file.add(stored);

@@ -1,5 +1,6 @@
 package dev.quorate.core.keys;
 
+import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.database.KeyValueFields;
 import java.io.BufferedInputStream;
@@ -51,7 +52,7 @@ final class KeyFile implements Closeable {
         var size = file.length();
 
         var offset = 0L;
-        while (offset + Integer.BYTES <= size && found.size() < KeyStager.MAX_KEYS) {
+        while (offset + Integer.BYTES <= size && found.size() < DeletedKeys.MAX_KEYS) {
             var length = in.readInt();
             if (length <= 0 || length > MAX_RECORD_BYTES) {
                 break;

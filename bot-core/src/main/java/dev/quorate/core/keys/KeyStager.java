@@ -19,8 +19,6 @@ import java.util.Optional;
 /// - `cancel`: also ends the copying when the bot's disk gets short
 public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder folder, Cancellation cancel) {
 
-    public static final int MAX_KEYS = 200_000;
-
     public static final String NARROW_REQUEST = "Ask for a longer prefix, and then for the next one.";
 
     static final int MAX_NAMES_SHOWN = 15;

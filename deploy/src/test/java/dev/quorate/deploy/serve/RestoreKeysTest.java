@@ -233,6 +233,23 @@ final class RestoreKeysTest {
     }
 
     @Test
+    void words_lead_to_a_command_that_works_and_an_old_lease_that_ends_is_no_deletion() throws Exception {
+        startEtcd();
+        var lease = client.grant(600);
+        client.write(Map.of("/shop/lock", "held", "/shop/worker", "here"), lease, "");
+        client.compact(put("/shop/orders/", 3));
+        delete("/shop/orders/");
+        client.revoke(lease);
+        startBot("");
+
+        var answer = say("alice", "somebody deleted the keys under /shop/ by mistake, how do we get them back");
+        var offered = Pattern.compile("restore keys \\S+ from \\d+").matcher(answer).results().toList();
+
+        assertThat(offered).as(answer).hasSize(1);
+        assertThat(approve(say("alice", offered.getFirst().group()))).contains("I restored 3 keys.");
+    }
+
+    @Test
     void a_time_finds_its_revision_through_the_watch() throws Exception {
         startEtcd();
         put("/shop/", 3);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyHistory;
@@ -14,7 +15,6 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
-import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.stage.Golden;
@@ -107,7 +107,7 @@ class DeletedKeysTest {
     @ParameterizedTest
     @CsvSource({"0,restore keys * from before.db", "1,restore keys * from before.db;restore cluster from before.db"})
     void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss(long overLimit, String commands) {
-        var keys = KeyStager.MAX_KEYS + overLimit + 12;
+        var keys = DeletedKeys.MAX_KEYS + overLimit + 12;
         var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
                 .with(Provenance.by(Provenance.Maker.SCHEDULE)
                         .with(new Proof(

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestoreReach;
@@ -26,9 +27,6 @@ public final class DeletedKeysDetector implements Detector {
             "etcd is healthy, but all or most keys are gone.",
             "A client deleted them.",
             "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot.");
-
-    /// The limit of `restore keys`.
-    private static final long MAX_KEYS = 200_000;
 
     @Override
     public List<Code> codes() {
@@ -98,7 +96,7 @@ public final class DeletedKeysDetector implements Detector {
 
     private static Cure restoreKeys(KeyLoss loss, String source, String when) {
         var limit = exceedsLimit(loss)
-                ? " One plan takes at most " + MAX_KEYS + " keys, so ask for one prefix at a time."
+                ? " One plan takes at most " + DeletedKeys.MAX_KEYS + " keys, so ask for one prefix at a time."
                 : "";
         return new Cure.Command(
                 "Bring the keys back from " + source
@@ -117,7 +115,7 @@ public final class DeletedKeysDetector implements Detector {
     }
 
     private static boolean exceedsLimit(KeyLoss loss) {
-        return loss.before().keys() - loss.history().now().keys() > MAX_KEYS;
+        return loss.before().keys() - loss.history().now().keys() > DeletedKeys.MAX_KEYS;
     }
 
     private static Optional<Cure> adviseRestoreOfCluster(KeyLoss loss) {
