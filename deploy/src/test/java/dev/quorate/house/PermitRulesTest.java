@@ -47,7 +47,8 @@ import org.junit.jupiter.api.Test;
 @Tag("house")
 final class PermitRulesTest {
     private static final Set<String> ACTING_METHODS = Set.of("call", "execute", "executeAndObserve", "openKeyWriter");
-    private static final Set<String> CHANGING_CODE = Set.of("HostActionRunner", "MutatingCalls", "GrpcKeyValueWriter", "PodActionRunner");
+    private static final Set<String> CHANGING_CODE =
+            Set.of("HostActionRunner", "MutatingCalls", "GrpcKeyValueWriter", "PodActionRunner");
 
     private final JavaClasses all = CompiledClasses.everyone();
 
@@ -114,7 +115,8 @@ final class PermitRulesTest {
     }
 
     private static boolean changesKeys(JavaAccess<?> access) {
-        return calls(access, KeyValueWriter.class, "putIfAbsent") || calls(access, KeyValueWriter.class, "deleteIfUnchanged");
+        return calls(access, KeyValueWriter.class, "putIfAbsent")
+                || calls(access, KeyValueWriter.class, "deleteIfUnchanged");
     }
 
     @Test

@@ -30,8 +30,9 @@ public final class RestoredKeys {
         var slots = Map.<String, Ask.Argument>of(
                 "PREFIX", new Ask.ForName(pattern.word()), "WHEN", new Ask.ForName("02:02"));
         var seen = scene.state();
-        return new RestoreKeys().plan(
-                new Ask("restore-keys", Scene.NAME, slots, Optional.of("it was the wrong cluster"), "alice"),
-                seen.with(seen.exam().withDeletedKeys(keys)));
+        return new RestoreKeys()
+                .plan(
+                        new Ask("restore-keys", Scene.NAME, slots, Optional.of("it was the wrong cluster"), "alice"),
+                        seen.with(seen.exam().withDeletedKeys(keys)));
     }
 }

@@ -46,7 +46,9 @@ public final class HaltedRunText {
     /// Says how many steps are done, and whether one of them cannot be undone.
     public static String describeChanges(RunProgress progress) {
         return progress.hasChangedAnything()
-                ? describeDoneSteps(progress) + KeyResultText.describeUnfinished(progress) + describePointOfNoReturn(progress, true)
+                ? describeDoneSteps(progress)
+                        + KeyResultText.describeUnfinished(progress)
+                        + describePointOfNoReturn(progress, true)
                 : "Nothing has been changed.";
     }
 

@@ -20,7 +20,9 @@ final class KeyResultText {
 
     /// The step that writes keys can halt in its middle. Returns a sentence with a leading space if it has.
     static String describeUnfinished(RunProgress progress) {
-        return appliesTo(progress.plan()) && progress.begun() > progress.verified() && progress.mark().step() == progress.begun()
+        return appliesTo(progress.plan())
+                        && progress.begun() > progress.verified()
+                        && progress.mark().step() == progress.begun()
                 ? " Some of the restored keys may be in etcd now."
                 : "";
     }

@@ -243,7 +243,10 @@ final class RestoreKeysTest {
         startBot("");
 
         var answer = say("alice", "somebody deleted the keys under /shop/ by mistake, how do we get them back");
-        var offered = Pattern.compile("restore keys \\S+ from \\d+").matcher(answer).results().toList();
+        var offered = Pattern.compile("restore keys \\S+ from \\d+")
+                .matcher(answer)
+                .results()
+                .toList();
 
         assertThat(offered).as(answer).hasSize(1);
         assertThat(approve(say("alice", offered.getFirst().group()))).contains("I restored 3 keys.");

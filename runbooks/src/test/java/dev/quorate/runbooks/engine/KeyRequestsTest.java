@@ -33,27 +33,29 @@ final class KeyRequestsTest {
     private static final DeletedKeys.Kubernetes NAMESPACE = new DeletedKeys.Kubernetes(true, 0, 0);
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
-                restore keys /a/B/ from 03:02 UTC                        | /a/B/        | 03:02
-                RESTORE KEY config from rev 12 on prod because of a typo | config       | 12
-                preview restore keys "my key" from latest                | my\\x20key    | latest
-                restore keys because from 12                             | because      | 12
-                restore keys http://db:2379 from 2026-12-30 03:02:11     | http\\x3a//db:2379 | 2026-12-30T03:02:11
-                restore keys * from a-1.db                               | *            | a-1.db
-                """)
+    @CsvSource(delimiter = '|', textBlock = """
+        restore keys /a/B/ from 03:02 UTC                        | /a/B/        | 03:02
+        RESTORE KEY config from rev 12 on prod because of a typo | config       | 12
+        preview restore keys "my key" from latest                | my\\x20key    | latest
+        restore keys because from 12                             | because      | 12
+        restore keys http://db:2379 from 2026-12-30 03:02:11     | http\\x3a//db:2379 | 2026-12-30T03:02:11
+        restore keys * from a-1.db                               | *            | a-1.db
+        """)
     void the_key_is_taken_as_it_was_typed(String line, String keys, String when) {
         assertThat(new Grammar(Runbooks.all()).parse(line))
-                .isInstanceOfSatisfying(ParsedCommand.PlanRequest.class, request -> assertThat(request.slots())
-                        .isEqualTo(Map.of("PREFIX", new Ask.ForName(keys), "WHEN", new Ask.ForName(when))));
+                .isInstanceOfSatisfying(
+                        ParsedCommand.PlanRequest.class,
+                        request -> assertThat(request.slots())
+                                .isEqualTo(Map.of("PREFIX", new Ask.ForName(keys), "WHEN", new Ask.ForName(when))));
     }
 
     @Test
     void a_stranger_gets_no_preview_because_it_names_keys() throws InterruptedException {
         try (var bot = new TestBot(3)) {
             assertThat(bot.reply("mallory", "preview restore keys /a/ from 2"))
-                    .isInstanceOfSatisfying(Notice.Refused.class, refused -> assertThat(refused.refusal().code()).isEqualTo(RefusalCode.UNKNOWN_ACCOUNT));
+                    .isInstanceOfSatisfying(
+                            Notice.Refused.class,
+                            refused -> assertThat(refused.refusal().code()).isEqualTo(RefusalCode.UNKNOWN_ACCOUNT));
         }
     }
 

@@ -177,7 +177,7 @@ class RestoreFromLogTest {
     void after_a_deletion_the_advice_is_the_last_revision_before_it() {
         var small = new Deletion(Scene.CLUSTER, 720, 721, 30, minutesAgo(20));
 
-        assertThat(advice(afterDeletion(small, WIPE))).containsExactly("restore cluster from 800");
+        assertThat(advice(afterDeletion(small, WIPE))).containsExactly("restore keys * from 800");
         assertThat(advice(afterDeletion(small))).containsExactly("restore cluster from 700");
     }
 
