@@ -36,8 +36,10 @@ public record DeletedKeys(
     /// - `tooLarge`: etcd's `max-request-bytes` has no room for them in a transaction
     public record LeftOut(long existing, long leased, long terminating, long tooLarge) {}
 
+    /// What the objects among the keys need.
+    ///
     /// - `isWholeNamespace`: the pattern is the key of a namespace, and stands for its objects too
-    /// - `withoutNamespace`: the objects whose namespace is terminating, or is gone and does not come back with them
+    /// - `withoutNamespace`: the objects whose namespace is terminating, or stays gone
     /// - `owned`: the objects that are seen to have an owner
     public record Kubernetes(boolean isWholeNamespace, long withoutNamespace, long owned) {}
 }

@@ -24,8 +24,7 @@ public record Phrase(List<Part> parts) {
     public record Clause(String word, Slot slot) implements Part {}
 
     /// The type of a slot's value. MEMBER: an address, host name, member name or hex id; MEMBERS: several of these,
-    /// separated by commas. NAME and SNAPSHOT are plain words. PERIOD is a span of time in the past. KEYS is the word
-    /// of a `KeyPattern`.
+    /// separated by commas. NAME and SNAPSHOT are plain words. PERIOD is a span of time in the past.
     public enum Kind {
         MEMBER,
         MEMBERS,
@@ -41,6 +40,7 @@ public record Phrase(List<Part> parts) {
         TIME,
         STEP,
         PERIOD,
+        /// The word of a `KeyPattern`.
         KEYS
     }
 

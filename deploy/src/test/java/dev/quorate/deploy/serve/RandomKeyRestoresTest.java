@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -44,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Races `restore keys` and its undo against a client on a real etcd, while answers get lost, the bot is stopped or
 /// killed, and the history is compacted. `-Dkeys.seconds=600` plays for longer, and `-Dkeys.seed` from another seed on.
 @Tag("slow")
+@Tag("adapters")
 @Tag("programs")
 final class RandomKeyRestoresTest {
 
@@ -52,7 +52,8 @@ final class RandomKeyRestoresTest {
 
     @Test
     void no_key_is_overwritten_or_written_twice_and_an_abort_takes_only_unchanged_ones() throws IOException {
-        var end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Sample.size("keys.seconds", 10, 120));
+        var clock = new SystemClock();
+        var end = clock.elapsed().plusSeconds(Sample.size("keys.seconds", 10, 120));
         var first = Long.getLong("keys.seed", 1);
         var seed = first;
 
@@ -68,7 +69,7 @@ final class RandomKeyRestoresTest {
                     throw new AssertionError("seed " + seed, e);
                 }
                 seed++;
-            } while (System.nanoTime() < end);
+            } while (clock.elapsed().compareTo(end) < 0);
         }
         System.out.println((seed - first) + " races from seed " + first);
     }

@@ -178,7 +178,7 @@ class RestoreFromLogTest {
         var small = new Deletion(Scene.CLUSTER, 720, 721, 30, minutesAgo(20));
 
         assertThat(advice(afterDeletion(small, WIPE))).containsExactly("restore keys * from 800");
-        assertThat(advice(afterDeletion(small))).containsExactly("restore cluster from 700");
+        assertThat(advice(afterDeletion(small))).containsExactly("restore keys * from 700");
     }
 
     @Test
