@@ -165,8 +165,8 @@ final class SuitesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"maintenance, space", "clients, real-clients"})
-    void the_pieces_of_a_script_name_all_its_stories(String suite, String script)
+    @CsvSource({"maintenance, space", "clients keys, real-clients", "keys, deleted-keys"})
+    void the_pieces_of_a_script_name_all_its_stories(String names, String script)
             throws IOException, InterruptedException {
         var file = Tree.root().resolve("deploy/testbed/" + script).toString();
         var listing = new ProcessBuilder(
@@ -177,7 +177,8 @@ final class SuitesTest {
                 .split(" ", -1);
 
         assertThat(Await.exitCode("the list of stories", listing)).isZero();
-        assertThat(arguments(suite, "story", "script")).containsOnlyOnce(stories);
+        assertThat(Stream.of(names.split(" ", -1)).flatMap(suite -> arguments(suite, "story", "script").stream()))
+                .containsOnlyOnce(stories);
     }
 
     private static String suiteOf(String name) {
