@@ -1,9 +1,12 @@
 package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.KubernetesKeys;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// How many keys were written and deleted in a span of time, and the deletions that `restore keys` can undo. It has no
 /// value.
@@ -38,6 +41,40 @@ public record ChangeSummary(
         public static final Comparator<Deletion> NEWEST_FIRST = Comparator.comparing(Deletion::at)
                 .thenComparingLong(Deletion::before)
                 .reversed();
+
+        private Optional<String> findNamespaceKey() {
+            return KubernetesKeys.findAnyNamespaceKey(names.getFirst().key());
+        }
+
+        private String findFolder() {
+            var key = names.getFirst().key();
+            return key.substring(0, key.lastIndexOf('/') + 1);
+        }
+    }
+
+    /// Returns the largest deletion, joined with those of other kinds of objects in its namespace.
+    ///
+    /// Restored one prefix at a time, the objects without their owners would be collected again.
+    public Optional<Deletion> joinLargestWithItsNamespace() {
+        var largest = deletions.stream()
+                .max(Comparator.comparingLong(Deletion::count))
+                .orElse(null);
+        if (largest == null || largest.findNamespaceKey().isEmpty()) {
+            return Optional.empty();
+        }
+        var together = deletions.stream()
+                .filter(one -> one.findNamespaceKey().equals(largest.findNamespaceKey())
+                        && Duration.between(one.at(), largest.at()).abs().toMinutes() < 1)
+                .sorted(Deletion.NEWEST_FIRST)
+                .toList();
+        if (together.stream().map(Deletion::findFolder).distinct().count() < 2) {
+            return Optional.empty();
+        }
+
+        var first = together.getLast();
+        var count = together.stream().mapToLong(Deletion::count).sum();
+        var namespace = new KeyPattern(largest.findNamespaceKey().orElseThrow(), false);
+        return Optional.of(new Deletion(first.before(), count, first.at(), namespace, first.names()));
     }
 
     /// The summary of etcd's own history after the revision `after`. Its times mean nothing.

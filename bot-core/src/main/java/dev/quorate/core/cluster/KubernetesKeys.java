@@ -29,11 +29,17 @@ public final class KubernetesKeys {
 
     /// Returns the key of the namespace whose deletion takes this key with it.
     public static Optional<String> findNamespaceKey(String key) {
+        return findAnyNamespaceKey(key)
+                .filter(namespace ->
+                        !BUILT_IN_NAMESPACES.contains(namespace.substring(namespace.lastIndexOf('/') + 1)));
+    }
+
+    /// Like that, also for the namespaces that cannot be deleted.
+    public static Optional<String> findAnyNamespaceKey(String key) {
         var parts = NAMESPACED_KEY.matcher(key);
         return parts.matches()
-                ? Optional.of(Objects.requireNonNullElse(parts.group(2), parts.group(3)))
-                        .filter(name -> !BUILT_IN_NAMESPACES.contains(name))
-                        .map(name -> parts.group(1) + "/namespaces/" + name)
+                ? Optional.of(
+                        parts.group(1) + "/namespaces/" + Objects.requireNonNullElse(parts.group(2), parts.group(3)))
                 : Optional.empty();
     }
 

@@ -183,6 +183,12 @@ public record ChangesReport(
 
     /// Adds as many as fit, and always the most important one.
     private void addDeletions(ChangeSummary summary, List<Row> rows) {
+        summary.joinLargestWithItsNamespace().ifPresent(all -> {
+            rows.add(
+                    Row.text("Several kinds of objects of one namespace were deleted together. This brings them back in"
+                            + " one plan:"));
+            rows.add(toRows(all).getLast());
+        });
         var room = MAX_LENGTH - ENDING_LENGTH - measure(rows);
         var shown = new ArrayList<ChangeSummary.Deletion>();
         for (var deletion : summary.deletions()) {

@@ -62,7 +62,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
         if (namespace.isEmpty()) {
             // A namespace that did not exist must not stand for the others whose names begin like it.
             var isOneKey = named.isPresent()
-                    || KubernetesKeys.findNamespaceKey(pattern.key()).equals(Optional.of(pattern.key()));
+                    || KubernetesKeys.findAnyNamespaceKey(pattern.key()).equals(Optional.of(pattern.key()));
             var meant = isOneKey ? pattern : pattern.asPrefix();
             return copy(meant, KeySelection.of(meant), keys, keys.warnings());
         }

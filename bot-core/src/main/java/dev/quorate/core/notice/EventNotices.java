@@ -72,7 +72,7 @@ public final class EventNotices {
                         StepState.UNKNOWN,
                         "outcome unknown: " + Sentences.withFullStop(why) + " I am checking whether it happened.");
             case RunEvent.NotDone(var mark, var proof) ->
-                stepNotice(now, mark, StepState.NOT_DONE, "the action had no effect: " + proof);
+                stepNotice(now, mark, StepState.NOT_DONE, introduceNotDone(now) + proof);
             case RunEvent.Verified verified -> verifiedNotices(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 stepNotice(now, mark, StepState.FAILED, introduceFailure(now, mark, acted) + why);
@@ -127,6 +127,11 @@ public final class EventNotices {
             case RunEvent.Closed(_, var summary) ->
                 runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint));
         };
+    }
+
+    /// Keys are written in many transactions, some of which may have been applied.
+    private static String introduceNotDone(RunProgress now) {
+        return KeyResultText.appliesTo(now.plan()) ? "not finished: " : "the action had no effect: ";
     }
 
     private static String introduceFailure(RunProgress now, Mark mark, boolean acted) {

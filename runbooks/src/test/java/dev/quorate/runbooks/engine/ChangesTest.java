@@ -185,6 +185,24 @@ final class ChangesTest {
     }
 
     @Test
+    void objects_that_one_kubectl_command_has_deleted_are_offered_together_first() {
+        var at = Scene.AT.minusSeconds(600);
+        var deletions = List.of(
+                deletion(316, 2, at.plusSeconds(3), "/registry/pods/default/web-"),
+                deletion(290, 25, at.plusSeconds(1), "/registry/configmaps/default/"),
+                deletion(285, 1, at, "/registry/deployments/default/web"),
+                deletion(280, 1, at, "/registry/pods/other/job-"),
+                deletion(100, 1, at.minusSeconds(300), "/registry/pods/default/old-"));
+
+        assertThat(answer("changes /registry/", new ChangeSummary(List.of(), List.of(), deletions, 5, true))
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith("restore keys")))
+                .hasSize(6)
+                .startsWith("restore keys /registry/namespaces/default from 285");
+    }
+
+    @Test
     void each_deletion_has_its_own_command() {
         var at = Scene.AT.minusSeconds(600);
         var summary = new ChangeSummary(
