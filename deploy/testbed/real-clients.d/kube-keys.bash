@@ -110,17 +110,12 @@ restore_beside_writer() { # REQUEST
 
 # The garbage collector deletes the ReplicaSet and its pods.
 undo_deleted_objects() {
-  local intact
   kubectl delete configmaps,secrets,deployments,widgets --all --wait=false >/dev/null
   await has_objects "$shop_kinds,pods" 0
   compact_history
-  say_as bob 'changes /registry/configmaps/shop/'
-  [[ $answer =~ restore\ keys\ [^[:space:]]+\ from\ ([0-9]+) ]] || wrong "\`changes\` names no command: $answer"
-  intact=${BASH_REMATCH[1]}
+  say_as bob 'changes /registry/'
+  [[ $answer =~ restore\ keys\ [^[:space:]]+\ from\ [0-9]+ ]] || wrong "\`changes\` names no command: $answer"
   restore_beside_writer "${BASH_REMATCH[0]}"
-  eventually has_objects configmaps 25 || wrong "the ConfigMaps are not back."
-  # They were deleted first, so their revision has the other objects too.
-  restore_beside_writer "restore keys /registry/ from $intact"
   expect_shop_back
 }
 
