@@ -57,10 +57,11 @@ public record KeyFolder(Path path) {
         if (!Files.isDirectory(path)) {
             return;
         }
-        try (var files = Files.newDirectoryStream(path, "*" + FILE_SUFFIX)) {
+        try (var files = Files.newDirectoryStream(path, "*{" + FILE_SUFFIX + "," + KeptKeys.FILE_SUFFIX + "}")) {
             for (var file : files) {
                 var age = Duration.between(Files.getLastModifiedTime(file).toInstant(), now);
-                if (age.compareTo(UNUSED_LIFETIME) > 0 && !pathsInUse.get().contains(file.toString())) {
+                var lifetime = file.toString().endsWith(FILE_SUFFIX) ? UNUSED_LIFETIME : KeptKeys.LIFETIME;
+                if (age.compareTo(lifetime) > 0 && !pathsInUse.get().contains(file.toString())) {
                     delete(file);
                 }
             }

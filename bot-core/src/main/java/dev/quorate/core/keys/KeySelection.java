@@ -17,11 +17,17 @@ public record KeySelection(KeyPattern pattern, Optional<String> namespaceKey) {
 
     /// Empty unless this is a namespace of Kubernetes, under whichever prefix its API server uses.
     static Optional<KeySelection> ofNamespace(KeyValueFields stored) {
-        if (!new KubernetesValue(stored.value()).isObject()) {
-            return Optional.empty();
-        }
-        return KubernetesKeys.findPrefixOfNamespace(stored.name())
-                .map(prefix -> new KeySelection(new KeyPattern(prefix, true), Optional.of(stored.name())));
+        return new KubernetesValue(stored.value()).isObject() ? ofNamespace(stored.name()) : Optional.empty();
+    }
+
+    /// Without its value, a key is known as a namespace only under the usual prefixes.
+    static Optional<KeySelection> ofUsualNamespace(String key) {
+        return KubernetesKeys.findAnyNamespaceKey(key).filter(key::equals).flatMap(KeySelection::ofNamespace);
+    }
+
+    private static Optional<KeySelection> ofNamespace(String key) {
+        return KubernetesKeys.findPrefixOfNamespace(key)
+                .map(prefix -> new KeySelection(new KeyPattern(prefix, true), Optional.of(key)));
     }
 
     public boolean matches(String key) {

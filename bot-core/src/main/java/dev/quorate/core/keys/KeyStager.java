@@ -3,7 +3,6 @@ package dev.quorate.core.keys;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.KubernetesKeys;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.port.Cancellation;
@@ -17,7 +16,7 @@ import java.util.Optional;
 /// snapshot can then no longer take them away. It changes nothing in the cluster.
 ///
 /// - `cancel`: also ends the copying when the bot's disk gets short
-public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder folder, Cancellation cancel) {
+public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept, Cancellation cancel) {
 
     public static final String NARROW_REQUEST = "Ask for a longer prefix, and then for the next one.";
 
@@ -38,6 +37,25 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
 
     /// `when` is a moment's word, or the name of a snapshot.
     public Staged stage(KeyPattern pattern, String when) throws IOException {
+        var earlier = kept.open();
+        try {
+            var staged = stageFromPast(pattern, when);
+            if (staged.keys().isOnlyInHistory()) {
+                kept.keep(staged.keys());
+            }
+            if (earlier.isEmpty() || staged.keys().revision() >= earlier.get().revision()) {
+                return staged;
+            }
+        } catch (KeysUnavailable e) {
+            if (earlier.isEmpty()) {
+                throw e;
+            }
+        }
+        // The history is compacted, and no snapshot is as new.
+        return ((Finished) stage(pattern, earlier.get(), Optional.empty())).staged();
+    }
+
+    private Staged stageFromPast(KeyPattern pattern, String when) throws IOException {
         var attempt = past.read(when, keys -> stage(pattern, keys, Optional.empty()));
 
         for (var steps = 0; attempt instanceof TooLate(var later); steps++) {
@@ -58,16 +76,19 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
             throw refuseTerminating(pattern);
         }
 
-        var namespace = named.flatMap(KeySelection::ofNamespace);
+        if (named.isEmpty()) {
+            // A namespace does not stand for the others whose names begin like it.
+            var objects =
+                    pattern.isPrefix() ? Optional.<KeySelection>empty() : KeySelection.ofUsualNamespace(pattern.key());
+            var meant = objects.isPresent() ? pattern : pattern.asPrefix();
+            return copy(meant, objects.orElse(KeySelection.of(meant)), keys, keys.warnings());
+        }
+        var namespace = KeySelection.ofNamespace(named.get());
         if (namespace.isEmpty()) {
-            // A namespace that did not exist must not stand for the others whose names begin like it.
-            var isOneKey = named.isPresent()
-                    || KubernetesKeys.findAnyNamespaceKey(pattern.key()).equals(Optional.of(pattern.key()));
-            var meant = isOneKey ? pattern : pattern.asPrefix();
-            return copy(meant, KeySelection.of(meant), keys, keys.warnings());
+            return copy(pattern, KeySelection.of(pattern), keys, keys.warnings());
         }
 
-        var value = new KubernetesValue(named.orElseThrow().value());
+        var value = new KubernetesValue(named.get().value());
         if (value.isTerminating()) {
             return new TooLate(named.get());
         }
@@ -81,7 +102,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeyFolder fol
 
     private Attempt copy(KeyPattern pattern, KeySelection selection, PastKeys keys, List<String> warnings)
             throws IOException {
-        try (var file = new KeyFileWriter(folder, cancel)) {
+        try (var file = new KeyFileWriter(kept.folder(), cancel)) {
             var collector = new AbsentKeyCollector(selection, etcd, file);
             keys.source().scan(selection, collector);
 

@@ -106,7 +106,7 @@ record PlanRiskText(Plan plan) {
         if (describeLoss("").isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
             return Optional.empty();
         }
-        if (plan.actions(Action.RestoreKeys.class).findAny().isPresent()) {
+        if (plan.restoresKeys()) {
             return Optional.of(
                     "No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");
         }

@@ -131,7 +131,7 @@ public final class EventNotices {
 
     /// Keys are written in many transactions, some of which may have been applied.
     private static String introduceNotDone(RunProgress now) {
-        return KeyResultText.appliesTo(now.plan()) ? "not finished: " : "the action had no effect: ";
+        return now.plan().restoresKeys() ? "not finished: " : "the action had no effect: ";
     }
 
     private static String introduceFailure(RunProgress now, Mark mark, boolean acted) {

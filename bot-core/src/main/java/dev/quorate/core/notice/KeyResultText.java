@@ -1,7 +1,6 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -14,13 +13,9 @@ final class KeyResultText {
 
     private KeyResultText() {}
 
-    static boolean appliesTo(Plan plan) {
-        return plan.actions(Action.OnKeys.class).findAny().isPresent();
-    }
-
     /// The step that writes keys can halt in its middle. Returns a sentence with a leading space if it has.
     static String describeUnfinished(RunProgress progress) {
-        return appliesTo(progress.plan())
+        return progress.plan().restoresKeys()
                         && progress.begun() > progress.verified()
                         && progress.mark().step() == progress.begun()
                 ? " Some of the restored keys may be in etcd now."

@@ -48,7 +48,8 @@ public record RunSummary(RunProgress run) {
     }
 
     private String describeResult() {
-        var hasOwnResult = DefragmentResultText.appliesTo(run.plan()) || KeyResultText.appliesTo(run.plan());
+        var hasOwnResult =
+                DefragmentResultText.appliesTo(run.plan()) || run.plan().restoresKeys();
         var result = run.state() == RunState.DONE && !hasOwnResult
                 ? run.quorum().words() + "." + CompletedRunText.describeComparison(run)
                 : splitLastStatus().getFirst();

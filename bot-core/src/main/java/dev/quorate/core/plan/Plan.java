@@ -206,6 +206,11 @@ public record Plan(
                 .findFirst();
     }
 
+    /// Whether the plan writes keys. It then needs a quorum, and no particular member or host.
+    public boolean restoresKeys() {
+        return actions(Action.RestoreKeys.class).findAny().isPresent();
+    }
+
     public boolean renewsCertificates() {
         return steps.stream().anyMatch(step -> step.after() instanceof CertificateCheck);
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /// - members that this plan removes or adds, and the exit of etcd on a removed member, but not its return to the list
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
+/// - in a restore of keys, everything but the cluster's id, its quorum and its alarms
 /// - in a renewal of certificates, units that come and go; and all facts about members if there was no quorum
 /// - all facts about members while a plan stops a cluster that served, and once `stop member` has stopped its host
 /// - the quorum that the restart of a member costs a cluster of one or two
@@ -123,6 +124,8 @@ public final class StateDrift {
                         && (leaving.contains(difference.subject()) || plan.renewsCertificates())))
                 .filter(difference -> !isExplained(difference, ours, touched)
                         || isRemovedMemberBack(plan, lastBegun, baseline, difference))
+                .filter(difference ->
+                        !plan.restoresKeys() || List.of("cluster", "alarm").contains(difference.kind()))
                 .filter(difference -> !isStartedByBoot(plan, now, difference))
                 .filter(difference -> !isPlannedAlarmChange(plan, lastBegun, difference))
                 .filter(difference -> !isPlannedPromotion(plan, lastBegun, difference))

@@ -4,9 +4,11 @@ import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.plan.Action;
@@ -329,8 +331,11 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var ports = found.known().ports();
             var cancel = ports.cancelIfDiskLow(0, this::requireLeadingBot);
             var finder = new PastKeysFinder(found.known(), found.fetcher(), found.changeLog(), request, cancel);
-            return new KeyStager(finder, request.etcd(), KeyFolder.beside(ports.folder()), cancel)
-                    .stage(request.keys(), request.when());
+            var moment = RestorePoint.parse(request.when(), clock.now()).map(RestorePoint::word);
+            var kept = new KeptKeys(
+                    KeyFolder.beside(ports.folder()),
+                    request.cluster() + " " + request.keys().word() + " " + moment.orElse(request.when()));
+            return new KeyStager(finder, request.etcd(), kept, cancel).stage(request.keys(), request.when());
         } finally {
             stagingKeys.unlock();
             activeRestores.decrementAndGet();

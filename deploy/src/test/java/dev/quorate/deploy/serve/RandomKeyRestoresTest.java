@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.keys.HistoryKeySource;
+import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.keys.KeyRestorer;
 import dev.quorate.core.keys.KeyStager;
@@ -124,7 +125,7 @@ final class RandomKeyRestoresTest {
                     return reading.read(past);
                 }
             };
-            var copy = new KeyStager(finder, etcd, new KeyFolder(folder), Cancellation.NEVER)
+            var copy = new KeyStager(finder, etcd, new KeptKeys(new KeyFolder(folder), prefix), Cancellation.NEVER)
                     .stage(new KeyPattern(prefix, true), "")
                     .keys()
                     .copy();

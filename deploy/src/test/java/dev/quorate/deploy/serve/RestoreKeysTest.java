@@ -233,6 +233,24 @@ final class RestoreKeysTest {
     }
 
     @Test
+    void keys_from_the_history_outlive_a_plan_that_nobody_has_approved() throws Exception {
+        startEtcd();
+        var before = put("/shop/", 3);
+        delete("/shop/");
+        startBot("");
+        var card = say("alice", "restore keys /shop/ from " + before);
+        say("alice", card.replaceFirst(".*?(withdraw [0-9a-f]{8}).*", "$1"));
+        client.put("/shop/0", "new");
+        client.compact(client.revision());
+
+        card = say("alice", "restore keys /shop/ from revision " + before);
+
+        assertThat(card).contains("2 keys come back", "my copy for an earlier request");
+        approve(card);
+        assertThat(read("/shop/")).isEqualTo(Map.of("/shop/0", "new", "/shop/1", SECRET + 1, "/shop/2", SECRET + 2));
+    }
+
+    @Test
     void words_lead_to_a_command_that_works_and_an_old_lease_that_ends_is_no_deletion() throws Exception {
         startEtcd();
         var lease = client.grant(600);

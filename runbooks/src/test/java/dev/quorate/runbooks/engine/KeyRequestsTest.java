@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.run.StateDrift;
 import dev.quorate.runbooks.RestoredKeys;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.SceneFactory;
@@ -68,6 +69,19 @@ final class KeyRequestsTest {
     }
 
     @Test
+    void a_member_that_fails_during_the_run_does_not_halt_it_but_a_lost_quorum_does() {
+        var plan = (Plan) RestoredKeys.plan(Scene.of(3), 1000, NAMESPACE);
+        var degraded = Scene.of(3).gone(2).state().fingerprint();
+        var lost = SceneFactory.OLD.loneSurvivor(3).state().fingerprint();
+
+        assertThat(plan.fingerprint().differences(degraded)).isNotEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 2, plan.fingerprint(), degraded))
+                .isEmpty();
+        assertThat(StateDrift.findUnexplained(plan, 2, plan.fingerprint(), lost))
+                .isNotEmpty();
+    }
+
+    @Test
     void it_is_refused_without_a_quorum_and_where_the_keys_may_fill_the_quota() {
         assertThat(RestoredKeys.plan(Scene.of(3), 900L << 20, NAMESPACE)).isInstanceOf(Plan.class);
         assertThat(((Refusal) RestoredKeys.plan(Scene.of(3), 1100L << 20, NAMESPACE)).code())
@@ -78,15 +92,17 @@ final class KeyRequestsTest {
 
     @Test
     void copied_values_are_deleted_once_no_open_plan_needs_them(@TempDir Path folder) throws IOException {
-        for (var name : List.of("open.keys", "open.keys.journal", "over.keys", "over.keys.journal")) {
+        for (var name : List.of("open.keys", "open.keys.journal", "over.keys", "over.keys.journal", "a.kept")) {
             Files.createFile(folder.resolve(name));
         }
         var written = Files.getLastModifiedTime(folder.resolve("over.keys")).toInstant();
         var inUse = Set.of(folder.resolve("open.keys").toString());
 
         new KeyFolder(folder).deleteUnused(() -> inUse, written.plusSeconds(60));
-        assertThat(folder.toFile().list()).hasSize(4);
+        assertThat(folder.toFile().list()).hasSize(5);
         new KeyFolder(folder).deleteUnused(() -> inUse, written.plusSeconds(600));
-        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("open.keys", "open.keys.journal");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("open.keys", "open.keys.journal", "a.kept");
+        new KeyFolder(folder).deleteUnused(Set::of, written.plusSeconds(90_000));
+        assertThat(folder).isEmptyDirectory();
     }
 }
