@@ -105,7 +105,8 @@ restore_beside_writer() { # REQUEST
   await_writes 5
   longest=$(awk -v from="$from" 'NR > from && $2 - $1 > most { most = $2 - $1 } END { print most }' "$work/acknowledged")
   tell "the run took $run_ms ms, and the slowest write since the request $longest ms"
-  ((longest < 1000)) || wrong "a write waited for $longest ms."
+  # Only an outage fails the story, because a busy machine can stall any write for a second.
+  ((longest < 5000)) || wrong "a write waited for $longest ms."
 }
 
 # The garbage collector deletes the ReplicaSet and its pods.

@@ -93,6 +93,9 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
             return new TooLate(named.get());
         }
         var warnings = new ArrayList<>(keys.warnings());
+        if (later.isPresent()) {
+            warnings.add("The namespace was terminating at the moment that you named, so I went back to before that.");
+        }
         if (value.isEncrypted()) {
             warnings.add("WARNING: The namespace is encrypted, so I cannot see whether it was terminating at revision "
                     + keys.revision() + ". If it was, Kubernetes deletes it again.");

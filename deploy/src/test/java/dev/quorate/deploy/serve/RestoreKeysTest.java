@@ -335,7 +335,11 @@ final class RestoreKeysTest {
 
         var card = say("alice", "restore keys " + namespace + " from " + amid);
         assertThat(card)
-                .contains("4 keys come back as they were at revision " + before, "owner is gone", "deleted volume");
+                .contains(
+                        "4 keys come back as they were at revision " + before,
+                        "so I went back",
+                        "owner is gone",
+                        "deleted volume");
         approve(card);
         assertThat(etcd.ctl("get", "--prefix", "/registry/", "--keys-only")
                         .lines()

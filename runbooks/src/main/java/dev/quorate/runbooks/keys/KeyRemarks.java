@@ -39,7 +39,7 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
         return keys.kubernetes()
                         .filter(DeletedKeys.Kubernetes::isWholeNamespace)
                         .isPresent()
-                ? " That covers the namespace and its objects, before it began to terminate."
+                ? " That covers the namespace and all its objects."
                 : "";
     }
 
