@@ -2,6 +2,7 @@ package dev.quorate.core.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.KubernetesValues;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,8 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.OneEtcd;
-import dev.quorate.core.database.KubernetesValues;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.KubernetesValues;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.ClusterWiring;

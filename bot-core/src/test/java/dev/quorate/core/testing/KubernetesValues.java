@@ -1,5 +1,6 @@
-package dev.quorate.core.database;
+package dev.quorate.core.testing;
 
+import dev.quorate.core.database.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
