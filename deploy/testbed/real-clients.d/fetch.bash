@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # prepare.bash has `tools` and `root`, and care.bash has `upgrade_to`
+# shellcheck shell=bash disable=SC2034,SC2154  # shares its variables with prepare.bash and the stories
 # Fetches the clients into the user's cache. They are only unpacked, because installing them would start services.
 
 kube_programs=$tools/kubernetes-1.34.3

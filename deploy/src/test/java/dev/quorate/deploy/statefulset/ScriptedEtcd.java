@@ -21,6 +21,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.kubernetes.PodHosts;
 import java.io.IOException;
@@ -203,5 +204,10 @@ final class ScriptedEtcd implements SnapshotReader {
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         throw new IOException("the test has no database");
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        throw new IOException("the script has no keys");
     }
 }
