@@ -1,6 +1,7 @@
 package dev.quorate.core.database;
 
 import dev.quorate.core.cluster.StoredChange;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -8,6 +9,10 @@ import java.util.HexFormat;
 /// `mvccpb.KeyValue{key=1, create_revision=2, mod_revision=3, version=4, value=5, lease=6}`.
 public record KeyValueFields(
         ByteBuffer key, long createRevision, long modRevision, long version, ByteBuffer value, long lease) {
+
+    public interface Visitor {
+        void visit(KeyValueFields stored) throws IOException;
+    }
 
     public static KeyValueFields of(ByteBuffer stored) {
         var fields = ProtobufFields.of(stored);

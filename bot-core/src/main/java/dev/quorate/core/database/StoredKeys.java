@@ -13,14 +13,10 @@ public final class StoredKeys {
     /// Enough for a usual key, so that the value of one that is not wanted is not read.
     private static final int VALUE_HEAD_BYTES = 512;
 
-    public interface Visitor {
-        void visit(KeyValueFields stored) throws IOException;
-    }
-
     private StoredKeys() {}
 
     /// Visits each wanted key that existed at this revision once, the one that was changed last first.
-    public static void scan(Path database, long revision, Predicate<String> isWanted, Visitor visitor)
+    public static void scan(Path database, long revision, Predicate<String> isWanted, KeyValueFields.Visitor visitor)
             throws IOException {
         var seen = new KeyNameSet();
 

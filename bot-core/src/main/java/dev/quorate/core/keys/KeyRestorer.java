@@ -20,9 +20,8 @@ import java.util.stream.Collectors;
 
 /// Writes the keys of an approved [KeyFile] into etcd, or removes them again.
 ///
-/// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only if
-/// all
-/// its keys are absent. Otherwise etcd names those that exist, and the rest go into the next batch.
+/// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only
+/// if all its keys are absent. Otherwise etcd names those that exist, and the rest go into the next batch.
 ///
 /// A [KeyJournal] has each batch before it is sent. So the work can be taken up again after a crash, a stop or a lost
 /// answer, and never repeats a write: [LostAnswerResolver] first settles the one batch without an answer. The journal

@@ -13,10 +13,6 @@ public interface KeyValueReader extends AutoCloseable {
     /// As a revision, it means the current state.
     long NOW = 0;
 
-    interface Visitor {
-        void visit(KeyValueFields stored) throws IOException;
-    }
-
     /// The member did not answer, or refused.
     final class Unanswered extends IOException {
         private static final long serialVersionUID = 1;
@@ -37,7 +33,7 @@ public interface KeyValueReader extends AutoCloseable {
     long readRevision() throws IOException;
 
     /// Visits the keys of one revision in the order of their names, and holds only a page of them at a time.
-    void scan(KeyRange range, long revision, boolean withValues, Visitor visitor) throws IOException;
+    void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor) throws IOException;
 
     /// Returns the key, without its value, as each of a few revisions had it. Those that lack it are left out.
     List<KeyValueFields> readVersions(String key, long firstRevision, long lastRevision) throws IOException;

@@ -62,18 +62,24 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
         return count == 0 ? "" : " " + Amounts.count(count, "key " + one, "keys " + many) + ".";
     }
 
+    /// The card is public, so it names a namespace only if the typed keys lie in just that one.
+    private String findTypedNamespace() {
+        var pattern = keys.pattern();
+        var placeholder = "/registry/namespaces/NAME";
+        if (pattern.isPrefix() && pattern.key().contains("/namespaces/")) {
+            return placeholder;
+        }
+        var anyKey = pattern.isPrefix() ? pattern.key() + "x" : pattern.key();
+        return KubernetesKeys.findNamespaceKey(anyKey).orElse(placeholder);
+    }
+
     private void warnOfKubernetes(DeletedKeys.Kubernetes objects, Remarks.Builder remarks) {
         if (objects.withoutNamespace() > 0) {
-            var namespace = KubernetesKeys.findNamespaceKey(
-                            keys.pattern().key() + (keys.pattern().isPrefix() ? "x" : ""))
-                    .filter(_ ->
-                            !keys.pattern().isPrefix() || !keys.pattern().key().contains("/namespaces/"))
-                    .orElse("/registry/namespaces/NAME");
             remarks.add(
                     Remark.Kind.WARNING,
                     "The namespace of " + Amounts.count(objects.withoutNamespace(), "object")
                             + " is gone or terminating. To bring it back with all its objects, ask "
-                            + BotCommand.restoreKeys(new KeyPattern(namespace, false), ask.word("WHEN")) + " instead.");
+                            + BotCommand.restoreKeys(new KeyPattern(findTypedNamespace(), false), ask.word("WHEN")) + " instead.");
         }
         remarks.add(
                 Remark.Kind.WARNING,
