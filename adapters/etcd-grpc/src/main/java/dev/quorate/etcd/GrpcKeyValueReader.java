@@ -75,7 +75,8 @@ class GrpcKeyValueReader implements KeyValueReader {
     }
 
     @Override
-    public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor) throws IOException {
+    public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor)
+            throws IOException {
         var request = RangeRequest.newBuilder()
                 .setKey(toBytes(range.from()))
                 .setRangeEnd(toBytes(range.end()))

@@ -29,7 +29,8 @@ record LeaderOnlyKeyWriter(KeyValueWriter etcd, BooleanSupplier mayAct) implemen
     }
 
     @Override
-    public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor) throws IOException {
+    public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor)
+            throws IOException {
         etcd.scan(range, revision, withValues, visitor);
     }
 

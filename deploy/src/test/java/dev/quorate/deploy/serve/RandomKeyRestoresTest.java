@@ -279,7 +279,8 @@ final class RandomKeyRestoresTest {
         }
 
         @Override
-        public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor) throws IOException {
+        public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor)
+                throws IOException {
             etcd.scan(range, revision, withValues, visitor);
         }
 

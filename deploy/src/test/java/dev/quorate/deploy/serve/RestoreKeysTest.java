@@ -3,12 +3,15 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.KubernetesValues;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
+import dev.quorate.etcd.EtcdApiRouter;
+import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -167,6 +171,7 @@ final class RestoreKeysTest {
         expected.putAll(Map.of("/shop/3", "before the card", "/shop/4", "after the card"));
         assertThat(read("/shop")).isEqualTo(expected);
         assertThat(heard).doesNotContain(SECRET);
+        assertThat(listFiles("bot", ".db")).as("the store").isNotEmpty();
         for (var file : listFiles("bot", "")) {
             if (Files.isRegularFile(file)) {
                 assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET);
@@ -248,6 +253,24 @@ final class RestoreKeysTest {
         assertThat(card).contains("2 keys come back", "my copy for an earlier request");
         approve(card);
         assertThat(read("/shop/")).isEqualTo(Map.of("/shop/0", "new", "/shop/1", SECRET + 1, "/shop/2", SECRET + 2));
+    }
+
+    @Test
+    void a_bot_that_has_lost_the_lead_sends_no_transaction() throws Exception {
+        startEtcd();
+        var written = put("/shop/", 1);
+        var access = new EtcdAccess(Optional.empty(), Optional.empty(), home);
+
+        try (var port = new EtcdApiRouter(access, new SystemClock());
+                var writer = new LeaderOnlyEtcd(port, () -> false).openKeyWriter(etcd.url(), Await.DEADLINE)) {
+            var stored = writer.read("/shop/0", written).orElseThrow();
+            var refused = new KeyValueWriter.Failed(LeaderOnlyEtcd.NOT_LEADING_BOT);
+
+            assertThat(writer.deleteIfUnchanged(List.of("/shop/0"), written)).isEqualTo(refused);
+            delete("/shop/");
+            assertThat(writer.putIfAbsent(List.of(stored))).isEqualTo(refused);
+        }
+        assertThat(read("/shop/")).isEmpty();
     }
 
     @Test

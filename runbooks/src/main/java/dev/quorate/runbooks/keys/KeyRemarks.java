@@ -79,7 +79,8 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
                     Remark.Kind.WARNING,
                     "The namespace of " + Amounts.count(objects.withoutNamespace(), "object")
                             + " is gone or terminating. To bring it back with all its objects, ask "
-                            + BotCommand.restoreKeys(new KeyPattern(findTypedNamespace(), false), ask.word("WHEN")) + " instead.");
+                            + BotCommand.restoreKeys(new KeyPattern(findTypedNamespace(), false), ask.word("WHEN"))
+                            + " instead.");
         }
         remarks.add(
                 Remark.Kind.WARNING,
