@@ -224,9 +224,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         return command.isDecision() && !(command.meaning() instanceof CommandDefinition.RunControl);
     }
 
-    /// Whether words that nobody addressed to the bot are for it. `logs look fine` and `changes merged` only begin
-    /// like a question. A
-    /// mistyped plan, vote or order is answered, because silence would look like acceptance.
+    /// Whether words that nobody addressed to the bot are for it. `logs look fine` and `changes merged` only
+    /// begin like a question. A mistyped plan, vote or order is answered, because silence would look like
+    /// acceptance.
     public boolean isMeantForBot(ParsedCommand parsed, String line) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood no ->

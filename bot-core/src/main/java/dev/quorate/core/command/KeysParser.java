@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Takes a key or a prefix out of a typed line. [CommandWords] would change it: a key keeps its commas and its port,
-/// and
-/// may be any word.
+/// Takes a key or a prefix out of a typed line. [CommandWords] would change it: a key keeps its commas and its
+/// port, and may be any word.
 final class KeysParser {
 
     /// Stands for the key in the rest of the line.

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// What a value tells of the Kubernetes object in it. Built-in objects are stored as protobuf, behind the bytes
-/// `k8s\0`.
-/// Custom resources are stored as JSON. An object that is encrypted at rest shows nothing but that.
+/// `k8s\0`. Custom resources are stored as JSON. An object that is encrypted at rest shows nothing but that.
 public record KubernetesValue(ByteBuffer value) {
 
     private static final String PROTOBUF_START = "k8s\0";

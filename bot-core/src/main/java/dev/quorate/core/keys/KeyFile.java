@@ -16,9 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four bytes,
-/// and
-/// then an `mvccpb.KeyValue` with the key, its revision of creation and its value.
+/// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four
+/// bytes, and then an `mvccpb.KeyValue` with the key, its revision of creation and its value.
 ///
 /// The keys are numbered in the order in which they were created. So a Kubernetes namespace is back before its objects,
 /// and an owner before what it owns, which the garbage collector would otherwise delete.

@@ -178,9 +178,8 @@ public sealed interface Action {
         }
     }
 
-    /// Transactions for the keys in a file on the bot's disk, which must have this checksum. Each of these actions
-    /// keeps
-    /// a journal, and goes on from there when it is sent again.
+    /// Transactions for the keys in a file on the bot's disk, which must have this checksum. Each of these
+    /// actions keeps a journal, and goes on from there when it is sent again.
     sealed interface OnKeys extends OnCluster {
         String path();
 
