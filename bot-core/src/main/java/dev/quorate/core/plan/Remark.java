@@ -54,7 +54,11 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// `host` is the DNS name of a pod, and the plan calls such pods by their own names. The card leaves it out.
         POD_NAMES(""),
         /// The keys that a plan brings back, and those that it leaves out. The card shows that first.
-        KEYS("");
+        KEYS(""),
+        /// What PostgreSQL does during the run, if Patroni uses the cluster.
+        PATRONI("Patroni: "),
+        /// What Kubernetes does during the run, if it uses the cluster.
+        KUBERNETES("Kubernetes: ");
 
         private final String label;
 
