@@ -16,17 +16,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
 record CardSummaryRows(Card card) {
 
-    static final String WHO_LABEL = "Who";
     private static final String DATA_LOSS_LABEL = "Data loss";
 
     private static final String RISK_LABEL = "Risk";
     private static final Set<Remark.Kind> KINDS_OF_LOSS = Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS);
+    private static final Set<Remark.Kind> NEVER_IN_NOTES = Set.of(
+            Remark.Kind.READY,
+            Remark.Kind.PROVEN,
+            Remark.Kind.DETAIL,
+            Remark.Kind.ADVISED,
+            Remark.Kind.POD_NAMES,
+            Remark.Kind.MEMBER_NAME);
     private static final int MAX_VOTES = 6;
+
+    /// Leaves room for the expiry in the status line, however many groups may approve.
+    private static final int LONGEST_NEEDS = 120;
 
     List<CardRow> rows() {
         var rows = switch (card.state()) {
@@ -45,7 +53,9 @@ record CardSummaryRows(Card card) {
     /// Returns the line below the title: what the plan waits for, or how far it is.
     Line statusLine() {
         if (card.state() == RunState.WAITING) {
-            return Line.of("Needs " + card.request().describeMissingVotes(card.votes()) + ", until ")
+            return Line.of(CardHeadline.capitalize(card.request().describeNeededVotes(card.votes())))
+                    .truncate(LONGEST_NEEDS)
+                    .and(", until ")
                     .andTime(card.request().expires());
         }
         var steps = plan().steps().size();
@@ -99,22 +109,14 @@ record CardSummaryRows(Card card) {
         rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
-        readinessRow().ifPresent(rows::add);
+        plan().typedRemarks()
+                .ofKind(Remark.Kind.UNTESTED)
+                .forEach(gap -> rows.add(new CardRow("Untested", Line.fromProse(gap.words())).quoting(List.of(gap))));
         rows.addAll(voteRows());
         return rows;
     }
 
-    private Optional<CardRow> readinessRow() {
-        var ready = findRemark(Remark.Kind.READY);
-        var restoreTest = findRemark(Remark.Kind.PROVEN);
-        return Stream.concat(ready.map(Remark::words).stream(), restoreTest.map(Remark::text).stream())
-                .reduce((first, second) -> first + " " + second)
-                .map(text -> new CardRow("Ready", Line.fromProse(text))
-                        .quoting(Stream.concat(ready.stream(), restoreTest.stream())
-                                .toList()));
-    }
-
-    /// Returns the remarks that go below the steps: all but the warnings, and what these rows show already.
+    /// Returns the remarks that go below the steps: those that can change the decision, and are not in these rows.
     List<Line> notesBelow(List<CardRow> facts) {
         var shown =
                 facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
@@ -122,7 +124,7 @@ record CardSummaryRows(Card card) {
         var showsLoss = facts.stream().anyMatch(row -> row.label().equals(DATA_LOSS_LABEL));
         return plan().typedRemarks().all().stream()
                 .filter(remark -> !remark.isWarning() && !shown.contains(remark))
-                .filter(remark -> remark.kind() != Remark.Kind.POD_NAMES)
+                .filter(remark -> !NEVER_IN_NOTES.contains(remark.kind()))
                 .filter(remark -> shown.stream().noneMatch(cause -> explains(cause, remark)))
                 .map(remark -> Line.fromProse(showsLoss ? loss.withoutRecoveryLoss(remark.text()) : remark.text()))
                 .toList();
@@ -141,22 +143,25 @@ record CardSummaryRows(Card card) {
     private List<CardRow> announcedLossRows() {
         var rows = new ArrayList<CardRow>();
         if (new PlanRiskText(plan()).losesDataBySteps()) {
-            lossRow("will be").ifPresent(rows::add);
+            var revisions = plan().typedRemarks().ofKind(Remark.Kind.REVISIONS).toList();
+            var quoted = plan().survivor().isEmpty() ? revisions : List.<Remark>of();
+            lossRow("will be").ifPresent(row -> rows.add(row.quoting(quoted)));
         }
         rows.addAll(warningRows(DATA_LOSS_LABEL, KINDS_OF_LOSS::contains));
         return rows;
     }
 
     private List<CardRow> riskRows() {
-        var after = plan().membersAfter(plan().steps().size());
+        var after = CardSymbols.drawMembers(plan().membersAfter(plan().steps().size()));
         var summary = new CardRow(RISK_LABEL, Line.fromProse(new PlanRiskText(plan()).describeRisk()))
                 .quoting(findRemark(Remark.Kind.DEPENDENTS).stream().toList());
         var rows = new ArrayList<>(riskRowsAround(summary));
-        rows.add(new CardRow(
-                "Now",
-                Line.of(HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
-                        .orElseGet(() -> CardSymbols.drawMembers(plan().start())))));
-        rows.add(new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
+        var now = HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
+                .orElseGet(() -> CardSymbols.drawMembers(plan().start()));
+        rows.add(new CardRow("Now", Line.of(now)));
+        if (!after.equals(now)) {
+            rows.add(new CardRow("After", Line.of(after)));
+        }
         return rows;
     }
 
@@ -235,29 +240,6 @@ record CardSummaryRows(Card card) {
         return rows;
     }
 
-    /// Returns who may decide now, and what they will be asked for. Empty if there is nothing to decide.
-    Optional<CardRow> whoMayDecideRow() {
-        var request = card.request();
-
-        if (card.state() == RunState.WAITING) {
-            return Optional.of(new CardRow(
-                    WHO_LABEL,
-                    Line.of("Anybody in " + request.approverGroups() + " may approve, except " + request.asker() + "."
-                            + (CardButtons.needsReason(card) ? " The approver must give a reason." : "")
-                            + (request.rule().typeClusterName()
-                                    ? " The approver must type the cluster's name."
-                                    : ""))));
-        }
-        if (card.state().isOver()
-                || (card.state() == RunState.RUNNING && card.now().stopping())) {
-            return Optional.empty();
-        }
-        var goesOn = card.state() == RunState.RUNNING || card.state() == RunState.PAUSED;
-        var power = goesOn ? " can stop the run." : " can continue or abort the run.";
-        return Optional.of(new CardRow(
-                WHO_LABEL, Line.of(request.asker() + " and anybody in " + request.approverGroups() + power)));
-    }
-
     /// From here on an abort does not bring back what the plan gives up.
     private boolean isPastPointOfNoReturn() {
         return IntStream.rangeClosed(1, Math.min(card.verified(), plan().steps().size()))
@@ -271,11 +253,14 @@ record CardSummaryRows(Card card) {
 
     private CardRow reasonRow(Optional<Remark> cause) {
         var asker = card.request().asker();
-        var lead = cause.map(Remark::words)
+        var advised = findRemark(Remark.Kind.ADVISED);
+        var lead = cause.or(() -> advised)
+                .map(Remark::words)
                 .map(text -> text + (text.endsWith(".") ? " " : ". "))
                 .orElse("");
         var reason = plan().ask().reason().map(why -> asker + ": \"" + why + "\"");
-        return new CardRow("Why", Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")))
+        var withoutReason = asker + (advised.isPresent() ? " asked for a repair that I suggest." : " gave no reason.");
+        return new CardRow("Why", Line.fromProse(lead).and(reason.orElse(withoutReason)))
                 .quoting(cause.stream().toList(), Line.fromProse(lead.strip()).length());
     }
 

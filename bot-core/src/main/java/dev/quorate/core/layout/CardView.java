@@ -52,8 +52,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     /// Returns the card for a terminal, which has room for everything.
     public static CardView unabridged(Card card) {
         var facts = new CardSummaryRows(card);
-        var rows = Stream.concat(facts.rows().stream(), facts.whoMayDecideRow().stream())
-                .toList();
+        var rows = facts.rows();
         var details = buildDetails(card, rows).stream().map(DetailRow::row).toList();
         return new CardView(title(card), facts.statusLine(), rows, details, Optional.empty());
     }
@@ -63,10 +62,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     public static CardView of(Card card, SizeLimits limits) {
         var about = new CardSummaryRows(card);
         var status = about.statusLine().truncate(LONGEST_STATUS);
-        var facts = shortenToFit(
-                Stream.concat(about.rows().stream(), about.whoMayDecideRow().stream())
-                        .toList(),
-                limits);
+        var facts = shortenToFit(about.rows(), limits);
         var room = limits.all() - limits.length().applyAsInt(status) - 1;
         var all = buildDetails(card, facts);
         if (dropExcessWarnings(facts, limits, room).size() == facts.size()
@@ -120,10 +116,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
 
     /// Returns the same card for a plan that nobody is asked to approve.
     public CardView asPreview() {
-        var rest = facts.stream()
-                .filter(row -> !row.label().equals(CardSummaryRows.WHO_LABEL))
-                .toList();
-        return new CardView(title, Line.of("This only shows the plan. Nothing runs."), rest, details, missing);
+        return new CardView(title, Line.of("This only shows the plan. Nothing runs."), facts, details, missing);
     }
 
     public boolean showsAll() {

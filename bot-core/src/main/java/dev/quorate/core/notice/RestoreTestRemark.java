@@ -17,24 +17,32 @@ public record RestoreTestRemark(ClusterState seen) {
     public Plan addTo(Plan plan) {
         return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 || !hasIrreversibleStep(plan)
                 ? plan
-                : plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.PROVEN, describeTests(plan))));
+                : plan.withMoreRemarks(List.of(toRemark(plan)));
     }
 
     private static boolean hasIrreversibleStep(Plan plan) {
         return IntStream.rangeClosed(1, plan.steps().size()).anyMatch(plan::isIrreversible);
     }
 
-    private String describeTests(Plan plan) {
+    /// Only the lack of a test of what this plan restores can change the decision.
+    private Remark toRemark(Plan plan) {
         if (plan.typedRemarks().has(Remark.Kind.MOMENT)) {
-            return seen.schedule().changeLog().describeProof(seen.at());
+            var log = seen.schedule().changeLog();
+            var kind = log.lastProven().isPresent() ? Remark.Kind.PROVEN : Remark.Kind.UNTESTED;
+            return Remark.of(kind, log.describeProof(seen.at()));
         }
-        return seen.catalog()
-                .lastRestoreTested()
-                .map(this::describeLastTest)
-                .orElseGet(() -> describeMissingTest(plan));
+        if (!plan.actions(Action.SendSnapshot.class).allMatch(this::isTested)) {
+            return Remark.of(Remark.Kind.UNTESTED, "This snapshot has not passed a restore test.");
+        }
+        var lastTest = seen.catalog().lastRestoreTested().map(this::describeLastTest);
+        return Remark.of(Remark.Kind.PROVEN, lastTest.orElseGet(this::describeMissingTest));
     }
 
-    private String describeMissingTest(Plan plan) {
+    private boolean isTested(Action.SendSnapshot sent) {
+        return seen.snapshots().stream().anyMatch(one -> one.sha256().equals(sent.sha256()) && one.is(Proof.Kind.RESTORED));
+    }
+
+    private String describeMissingTest() {
         var read = seen.catalog()
                 .undamaged()
                 .filter(one -> one.is(Proof.Kind.READ))
@@ -42,9 +50,7 @@ public record RestoreTestRemark(ClusterState seen) {
                 .map(one -> " One that is " + one.describeAge(seen.at()) + " passed an integrity check only.");
         return "No snapshot of this cluster has passed a restore test yet."
                 + read.orElse("")
-                + (plan.actions(Action.SendSnapshot.class).findAny().isPresent()
-                        ? " So this plan restores an untested snapshot."
-                        : " That matters only if you have to restore one later.");
+                + " That matters only if you have to restore one later.";
     }
 
     /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.

@@ -3,7 +3,6 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Remedy;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The result of a plan's preflight checks.
@@ -41,23 +40,23 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
                 .collect(Collectors.joining(" "));
     }
 
-    /// Returns the plan with one line on what was tried, or a refusal if it could not finish.
+    /// Returns the plan with what was tried and what was not, or a refusal if it could not finish.
     public Planned decide(Plan plan) {
         if (isReady()) {
-            return plan.withMoreRemarks(toRemark().stream().toList());
+            return plan.withMoreRemarks(toRemarks());
         }
         var what = "I did not plan to " + plan.title() + ", because a preflight check failed.";
         return new Refusal(RefusalCode.PREFLIGHT_FAILED, what, causes(), Remedy.beforeAskingAgain(cures()));
     }
 
-    private Optional<Remark> toRemark() {
-        if (tried.isEmpty()) {
-            return untried.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Remark.of(Remark.Kind.NOTE, String.join(" ", untried)));
+    private List<Remark> toRemarks() {
+        var remarks = new Remarks.Builder();
+        if (!tried.isEmpty()) {
+            remarks.add(Remark.Kind.READY, "The preflight checks passed. They covered " + Amounts.list(tried) + ".");
         }
-        var words =
-                "The preflight checks passed. They covered " + Amounts.list(tried) + ". " + String.join(" ", untried);
-        return Optional.of(Remark.of(Remark.Kind.READY, words.strip()));
+        if (!untried.isEmpty()) {
+            remarks.add(Remark.Kind.UNTESTED, String.join(" ", untried));
+        }
+        return remarks.build().all();
     }
 }

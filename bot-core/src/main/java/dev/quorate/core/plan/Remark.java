@@ -23,9 +23,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         DENIED("Denied before: "),
         /// It is repeated when the run is done.
         AFTERWARDS("Afterwards: "),
-        /// The preflight checks that have passed.
+        /// The preflight checks that have passed. The card leaves them out.
         READY("Ready: "),
-        /// The last restore test. It is shown and not hashed, because it says nothing of what runs.
+        /// The last restore test. It is not on the card and not hashed, because it says nothing of what runs.
         PROVEN(""),
         /// The units that depend on etcd. It is shown under Risk.
         DEPENDENTS("Dependent units: "),
@@ -58,7 +58,15 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// What PostgreSQL does during the run, if Patroni uses the cluster.
         PATRONI("Patroni: "),
         /// What Kubernetes does during the run, if it uses the cluster.
-        KUBERNETES("Kubernetes: ");
+        KUBERNETES("Kubernetes: "),
+        /// Something that the plan relies on, and that was not tested.
+        UNTESTED(""),
+        /// It cannot change the decision, so it is in the full plan and not on the card.
+        DETAIL(""),
+        /// The finding for which the bot advises this plan. It stands for the reason that the asker has left out.
+        ADVISED("Suggested by Quorate: "),
+        /// The name of the member on `host`. The card shows it beside that address.
+        MEMBER_NAME("");
 
         private final String label;
 

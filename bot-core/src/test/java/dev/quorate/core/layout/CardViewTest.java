@@ -19,7 +19,7 @@ final class CardViewTest {
 
     @Test
     void a_waiting_card_has_the_decision_first_and_then_every_step_in_phases() {
-        var plan = new Readiness(List.of(), List.of("ports", "disks"), List.of())
+        var plan = new Readiness(List.of(), List.of("ports", "disks"), List.of("I could not check the clock."))
                 .decide(Scenes.replace()
                         .remarking(List.of(
                                 "Cause: Its data directory is empty.",
@@ -27,7 +27,7 @@ final class CardViewTest {
                                 "WARNING: it is old")));
         assertThat(CardView.unabridged(Scenes.waiting((Plan) plan, Scenes.ONE)).toPlainText())
                 .isEqualTo("""
-                    Replace member 10.0.1.2 in prod-eu   Needs 1 approval, until 02:26:40 UTC
+                    Replace member 10.0.1.2 in prod-eu   Needs 1 approval from etcd-oncall (not alice), until 02:26:40 UTC
                     Milder cure  `restart member 10.0.1.2`
                     Why          Its data directory is empty. alice: "its disk is gone"
                     Risk         Step 3 (remove member 10.0.1.2) cannot be undone. \
@@ -36,8 +36,7 @@ final class CardViewTest {
                     Risk         it is old
                     Now          🟢🔴🟢 2 of 3 members up, can lose 0
                     After        🟢🟢🟢 3 of 3 members up, can lose 1
-                    Ready        The preflight checks passed. They covered ports and disks.
-                    Who          Anybody in etcd-oncall may approve, except alice.
+                    Untested     I could not check the clock.
 
                     Back up            1 Snapshot from 10.0.1.3
                     Take out 10.0.1.2  2 Stop etcd   3 Remove the member (no way back)   4 Move its data aside

@@ -44,7 +44,7 @@ final class IncidentLogTest {
         Await.until("step 6", () -> forgeryStage.run("busy").orElseThrow().begun() == 6);
         bob.mentions(ROOM, "stop " + plan.brief());
 
-        assertThat(card(plan, "Stopping after step 6")).doesNotContain("can stop the run", "[Stop run]");
+        assertThat(card(plan, "Stopping after step 6")).doesNotContain("[Stop run]");
 
         cluster.release();
 

@@ -134,7 +134,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         steps.add(place.launcher().unmaskLocked(risk));
         var remarks = new Remarks.Builder();
         describeEffect(remarks);
-        remarks.add("Its data stays in " + place.dataDirectory() + ".");
+        remarks.add(Remark.Kind.DETAIL, "Its data stays in " + place.dataDirectory() + ".");
         if (lockReason() == StartLock.Reason.REQUESTED) {
             remarks.add(describeQuiet());
         }
@@ -197,7 +197,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                     remarks.add("etcd on " + host + " gives no vote now, so the quorum stays as it is: " + after.tally()
                             + ".");
                 } else {
-                    remarks.add("The cluster keeps its quorum. Afterwards " + after.tally() + ", and "
+                    remarks.add(Remark.Kind.DETAIL, "The cluster keeps its quorum. Afterwards " + after.tally() + ", and "
                             + (after.failureTolerance() == 0
                                     ? "one more failure stops it."
                                     : "it can lose " + after.failureTolerance() + " more."));

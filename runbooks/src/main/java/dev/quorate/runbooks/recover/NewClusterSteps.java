@@ -163,7 +163,7 @@ record NewClusterSteps(
 
     Remarks remarks(Genesis genesis) {
         var remarks = new Remarks.Builder();
-        remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
+        remarks.add(Remark.Kind.DETAIL, "The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                 + ". You do not need to change `cluster-id` in my configuration.");
         if (places.getFirst().showsVersion()
                 && cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {

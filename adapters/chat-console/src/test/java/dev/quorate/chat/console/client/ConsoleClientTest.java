@@ -83,7 +83,8 @@ final class ConsoleClientTest {
             assertThat(said("replace member 10.0.1.2")).isEqualTo(0);
             assertThat(out())
                     .startsWith(
-                            "02:11:40 UTC Replace member 10.0.1.2 in prod-eu   Needs 2 approvals, until 02:26:40 UTC\n")
+                            "02:11:40 UTC Replace member 10.0.1.2 in prod-eu   Needs 2 approvals from etcd-oncall (not"
+ + " alice), until 02:26:40 UTC\n")
                     .containsOnlyOnce("1 Stop etcd")
                     .contains("\nNow    2 of 3 members up, can lose 0\n", "\nSay: approve " + Samples.PLAN)
                     .endsWith("""
