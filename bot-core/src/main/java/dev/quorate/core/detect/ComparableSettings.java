@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,14 +21,6 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
 
     /// What each member has for itself, or reads only when it first joins.
     private static final Pattern PER_MEMBER_SETTING = Pattern.compile("name|initial-cluster.*|discovery.*|config-file");
-    /// A value is shown only if both its name and its form are known. Any other may be a secret.
-    private static final Pattern SAFE_TO_SHOW =
-            Pattern.compile("([\\w.-]*-(interval|timeout|count|bytes|limit|check|tls|auth|ticks|ops|retention)"
-                    + "|(experimental-)?(max|enable|force|pre|strict)-[\\w-]*)=(true|false|-?\\d{1,13}(ms|s|m|h)?)"
-                    + "|(log-level|logger|auto-compaction-mode|v2-deprecation|proxy)=[a-z-]{1,20}"
-                    + "|(cipher-suites|tls-m..-version)=TLS[\\w.,]*"
-                    + "|[\\w.-]*(cert|key|ca|crl)-file=/[\\w./-]*|(data|wal)-dir=/[\\w./-]*"
-                    + "|[\\w-]*-urls=(https?://[\\w.:\\[\\]-]++,?)++");
 
     static ComparableSettings of(HostView.UnitFacts unit, HostView.Facts facts, Address host) {
         var values = new TreeMap<String, String>();
@@ -74,8 +67,6 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
         if (value == null) {
             return Optional.of("unset");
         }
-        return SAFE_TO_SHOW.matcher(name + "=" + value).matches()
-                ? Optional.of(Formats.sanitizeName(value))
-                : Optional.empty();
+        return SettingValues.isSafeToShow(name, value) ? Optional.of(Formats.sanitizeName(value)) : Optional.empty();
     }
 }

@@ -81,7 +81,7 @@ record SnapshotsQuestion() implements Question {
         rows.add(Row.text(
                 "Backups from other tools appear here only after you have named them in `restore cluster" + " from`."));
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
-            return endWithCommand(
+            return Reports.endWithCommand(
                     rows,
                     "A restore loses every write since its " + (log.spans().isEmpty() ? "snapshot" : "moment")
                             + ". First check whether a less drastic repair is possible:",
@@ -94,17 +94,13 @@ record SnapshotsQuestion() implements Question {
         var rescue = choice.filter(one -> isAfterLoss || one.afterLoss().isPresent())
                 .map(one -> "preview " + one.best().command().typed());
         if (rescue.isPresent()) {
-            return endWithCommand(rows, "If the loss was not intended, see what a restore would do:", rescue.get());
+            return Reports.endWithCommand(
+                    rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
         if (seen.lineage().continuity().openBreak().isPresent()) {
-            return endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
+            return Reports.endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
         }
-        return endWithCommand(rows, "To take one now:", "save snapshot");
-    }
-
-    private static Report endWithCommand(List<Row> rows, String words, String command) {
-        rows.addAll(List.of(Row.text(words), Row.command(command)));
-        return Report.of(rows).offering(List.of(command));
+        return Reports.endWithCommand(rows, "To take one now:", "save snapshot");
     }
 
     private static Optional<String> explainLatest(RestoreChoice choice, SnapshotCatalog catalog) {

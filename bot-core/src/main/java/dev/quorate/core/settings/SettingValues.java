@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The values with which etcd starts.
 public final class SettingValues {
@@ -15,7 +16,30 @@ public final class SettingValues {
             "proxy", List.of("off", "readonly", "on"));
     private static final BigInteger MAX_ELECTION_MILLIS = BigInteger.valueOf(50_000);
 
+    /// A value is shown only if both its name and its form are known. Any other may be a secret.
+    private static final Pattern SAFE_TO_SHOW =
+            Pattern.compile("([\\w.-]*-(interval|timeout|count|bytes|limit|check|tls|auth|ticks|ops|retention)"
+                    + "|(experimental-)?(max|enable|force|pre|strict)-[\\w-]*)=(true|false|-?\\d{1,13}(ms|s|m|h)?)"
+                    + "|(log-level|logger|auto-compaction-mode|v2-deprecation|proxy)=[a-z-]{1,20}"
+                    + "|(cipher-suites|tls-m..-version)=TLS[\\w.,]*"
+                    + "|[\\w.-]*(cert|key|ca|crl)-file=/[\\w./-]*|(data|wal)-dir=/[\\w./-]*"
+                    + "|[\\w-]*-urls=(https?://[\\w.:\\[\\]-]++,?)++");
+
     private SettingValues() {}
+
+    public static boolean isSafeToShow(String flag, String value) {
+        return SAFE_TO_SHOW.matcher(flag + "=" + value).matches();
+    }
+
+    /// Whether the configuration file takes a list where the flag takes words with commas between them.
+    public static boolean isListInFile(String flag) {
+        return flag.equals("log-outputs") || flag.equals("cipher-suites");
+    }
+
+    /// Whether this flag takes one of a few words, and this is one.
+    static boolean isChoice(String flag, String value) {
+        return ALLOWED_VALUES.getOrDefault(flag, List.of()).contains(value);
+    }
 
     /// Returns what to write instead, if etcd refuses this value. An unknown flag takes any.
     public static Optional<String> findCorrection(String flag, String value) {

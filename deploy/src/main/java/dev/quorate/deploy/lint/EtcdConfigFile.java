@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.RemovedFlags;
 import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.settings.TypoSuggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +16,6 @@ import java.util.stream.Collectors;
 final class EtcdConfigFile {
     private static final List<String> TYPICAL_KEYS =
             List.of("data-dir", "listen-client-urls", "listen-peer-urls", "initial-cluster");
-    private static final List<String> LIST_KEYS = List.of("log-outputs", "cipher-suites");
 
     private final LintReport report;
     private final List<String> command = new ArrayList<>(List.of("etcd"));
@@ -90,7 +91,7 @@ final class EtcdConfigFile {
         if (value.isTextual() && UnitSettings.hasPlaceholder(value.asText())) {
             return Optional.empty();
         }
-        if (LIST_KEYS.contains(key)) {
+        if (SettingValues.isListInFile(key)) {
             return value.isArray() ? Optional.empty() : Optional.of("a list, as in [" + value.asText() + "]");
         }
         var whole = value.isNumber() && value.canConvertToExactIntegral();

@@ -8,6 +8,7 @@ import dev.quorate.core.settings.GoIntegers;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.settings.TypoSuggestions;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.lint;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.settings.TypoSuggestions;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lint;
 
+import dev.quorate.core.settings.TypoSuggestions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

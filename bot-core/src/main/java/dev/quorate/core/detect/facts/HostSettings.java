@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostLookups.SettingLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.UnitUrls;
@@ -79,7 +80,9 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
     public SettingPlace locate(String flag) {
         var unit = findUnit().orElse(null);
         if (unit == null) {
-            return locateFlag(flag);
+            return view.flatMap(HostView::pod)
+                    .map(pod -> locateInPod(flag, pod))
+                    .orElseGet(() -> locateFlag(flag));
         }
         var configFile = findConfigFile(unit);
         if (configFile.isPresent()) {
@@ -173,6 +176,25 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
         }
         return new SettingEdit(
                 what + " in " + Amounts.list(files.stream().map(Spot::file).toList()), files);
+    }
+
+    /// A variable below `env:` overrides one from a ConfigMap, and also reaches an etcd that a script starts.
+    private SettingPlace locateInPod(String flag, PodFacts pod) {
+        var template = pod.template();
+        if (template.setting("ETCD_CONFIG_FILE").isPresent()) {
+            var spot = toSpot(
+                    "the configuration file of the StatefulSet " + pod.set().name(), 0);
+            return new SettingPlace(SettingNames.toConfigKey(flag), Syntax.KEY, List.of(spot), spot);
+        }
+        var variable = SettingNames.toVariable(flag);
+        var isSet = template.environment().containsKey(variable);
+        var flags = EtcdCommand.flags(template.words());
+        if (flags.contains(flag)
+                || (flags.contains("name") && !isSet && pod.unreadConfigMaps().isEmpty())) {
+            return locateFlag(flag);
+        }
+        var spot = describeSearch(variable);
+        return new SettingPlace(variable, Syntax.POD_VARIABLE, isSet ? List.of(spot) : List.of(), spot);
     }
 
     private SettingPlace locateKey(String key, String file, UnitFacts unit) {

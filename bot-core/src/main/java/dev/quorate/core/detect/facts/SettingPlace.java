@@ -63,6 +63,11 @@ public record SettingPlace(String name, Syntax syntax, List<Spot> definitions, S
         return name + describeIn(findCurrent());
     }
 
+    /// Whether it is a key of etcd's configuration file.
+    public boolean isYamlKey() {
+        return syntax == Syntax.KEY || syntax == Syntax.NESTED_KEY;
+    }
+
     /// Returns the edit that gives it this value, which must need no quotes.
     public SettingEdit set(Object value) {
         var dot = name.indexOf('.');

@@ -1,22 +1,20 @@
-package dev.quorate.deploy.lint;
+package dev.quorate.core.settings;
 
-import dev.quorate.core.settings.FlagKind;
-import dev.quorate.core.settings.SettingNames;
 import java.util.Collection;
 import java.util.Optional;
-/// Finds the name that was probably meant by one with a typo.
 
-final class TypoSuggestions {
+/// Finds the name that was probably meant by one with a typo.
+public final class TypoSuggestions {
     private TypoSuggestions() {}
 
     /// Returns the first known name that differs only in case, or by one typo.
-    static Optional<String> suggest(String written, Collection<String> known) {
+    public static Optional<String> suggest(String written, Collection<String> known) {
         return known.stream()
                 .filter(one -> one.equalsIgnoreCase(written) || isTypo(one, written))
                 .findFirst();
     }
 
-    static Optional<String> suggestFlag(String written) {
+    public static Optional<String> suggestFlag(String written) {
         var flag = SettingNames.normalize(written);
         return FlagKind.of(flag).map(_ -> flag).or(() -> suggest(flag, FlagKind.listAllFlags()));
     }

@@ -1,0 +1,214 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.facts.ConfiguredSetting;
+import dev.quorate.core.detect.facts.HostSettings;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.RenamedFlag;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingRequest;
+import dev.quorate.core.settings.SettingUnits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `setting NAME [VALUE]`: the value of one of etcd's settings, the line to write on each host, and the restart.
+public record SettingQuestion(SettingRequest request) implements Question {
+    /// Such a word needs no quotes in a unit, is no markup in a chat, and is no URL with a password.
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w.,:/=+\\[\\]-]{1,400}");
+
+    private static final String EXAMPLE = "setting quota 8GiB";
+
+    /// Creates the question that asks which setting is meant.
+    public SettingQuestion() {
+        this(new SettingRequest("", Optional.empty()));
+    }
+
+    public static SettingQuestion of(String name, Optional<String> value) {
+        return new SettingQuestion(SettingRequest.of(name, value));
+    }
+
+    /// Finds a setting in a sentence, whether or not the sentence asks to change it.
+    public static Optional<SettingQuestion> findIn(String freeText) {
+        return SettingRequest.findIn(freeText).map(SettingQuestion::new);
+    }
+
+    /// Returns what follows `setting` in the command, without a value that may be a secret or markup.
+    public String arguments() {
+        var flag = request.flag();
+        var mayBeSecret = FlagKind.of(flag).isEmpty() || flag.matches("discovery.*|initial-cluster-token");
+        return Stream.of(flag, mayBeSecret ? "" : request.value().orElse(""))
+                .filter(PLAIN_WORD.asMatchPredicate())
+                .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("setting NAME:NAME VALUE:NAME?");
+    }
+
+    @Override
+    public String summary() {
+        return "how to change the quota or another flag";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return FlagKind.of(request.flag()).isPresent() ? Set.of(Detail.VITALS) : Set.of();
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        var flag = request.flag();
+        if (FlagKind.of(flag).isEmpty()) {
+            return askForName();
+        }
+        var learners = seen.lastMemberList().stream().filter(Member::learner).map(Member::address);
+        var hosts = Stream.concat(seen.voterHosts().stream(), learners)
+                .distinct()
+                .sorted(Comparator.comparing(Address::value))
+                .toList();
+        var settings = hosts.stream().map(host -> readSetting(host, seen)).toList();
+        var present = describePresent(settings, seen);
+        var risks = new SettingRisks(flag, hosts, seen);
+        var wanted = request.value().map(typed -> SettingUnits.convert(flag, typed));
+        var ban = risks.findBan(wanted.orElse(""));
+        if (ban.isPresent()) {
+            return refuse("Do not change " + flag + " with an edit and a restart.", present, ban.get());
+        }
+        var objection = wanted.flatMap(value -> PLAIN_WORD.matcher(value).matches()
+                ? risks.findObjection(value)
+                : Optional.of("I take only a value of letters, digits and `.,:/=+-_[]`."));
+        if (objection.isPresent()) {
+            return refuse("I cannot advise that value for " + flag + ".", present, objection.get());
+        }
+        var opening = new ArrayList<>(List.of(Row.headline(present)));
+        risks.findWarning(wanted.orElse("")).map(Row::text).ifPresent(opening::add);
+        return new SettingRollout(seen).toReport(opening, listEdits(settings, wanted), planner);
+    }
+
+    private Report askForName() {
+        var headline = arguments().isEmpty()
+                ? "Which setting of etcd do you mean?"
+                : "I know no setting `" + arguments() + "` of etcd.";
+        var rows = List.of(Row.headline(headline));
+        return request.suggestFlag()
+                .map(flag -> Reports.endWithCommand(
+                        rows,
+                        "The nearest is:",
+                        "setting " + of(flag, request.value()).arguments()))
+                .orElseGet(
+                        () -> Reports.endWithCommand(rows, "Name its flag or variable, and the new value:", EXAMPLE));
+    }
+
+    private static Report refuse(String headline, String present, String why) {
+        return Report.of(List.of(Row.headline(headline), Row.text(present), Row.text(why)));
+    }
+
+    /// Some flags have the prefix `experimental-` before etcd 3.6, which takes either name, but not both.
+    private ConfiguredSetting readSetting(Address host, ClusterState seen) {
+        var old = new ConfiguredSetting("experimental-" + request.flag(), host, seen);
+        var isOldEtcd = seen.findAnswerAt(host)
+                .map(view -> view.status().version())
+                .or(() -> seen.facts(host).flatMap(HostView.Facts::etcdVersion))
+                .filter(version -> !version.isAtLeast(3, 6, 0))
+                .isPresent();
+        return old.value().isPresent()
+                        || (isOldEtcd && RenamedFlag.of(old.flag()).isPresent())
+                ? old
+                : new ConfiguredSetting(request.flag(), host, seen);
+    }
+
+    private String describePresent(List<ConfiguredSetting> settings, ClusterState seen) {
+        var byValue = groupHosts(settings, SettingQuestion::describeValue);
+        var values = byValue.entrySet().stream()
+                .map(one -> one.getKey() + (byValue.size() == 1 ? "" : " on " + Amounts.list(one.getValue())));
+        return "In " + seen.name() + ", " + request.flag() + " is " + values.collect(Collectors.joining("; ")) + ".";
+    }
+
+    /// Only of the quota does a running member report its value.
+    private static String describeValue(ConfiguredSetting setting) {
+        var running = ObservedMember.at(setting.host(), setting.seen())
+                .flatMap(member -> member.vitals().quota());
+        if (setting.flag().equals(SettingRisks.QUOTA) && running.isPresent()) {
+            return Amounts.bytes(running.get());
+        }
+        return setting.value()
+                .flatMap(setting::format)
+                .map(value -> "set to " + value)
+                .orElse(setting.isKnown() ? setting.describe() : "unknown to me");
+    }
+
+    private List<Row> listEdits(List<ConfiguredSetting> settings, Optional<String> wanted) {
+        var flag = request.flag();
+        var rows = new ArrayList<Row>();
+        var shown = settings.stream()
+                .flatMap(one -> wanted.flatMap(one::format).stream())
+                .findFirst();
+        rows.add(Row.text(shown.map(value -> "To make it " + value + ":").orElse("To change it:")));
+        groupHosts(settings, one -> describeEdit(one, wanted))
+                .forEach((edit, hosts) -> rows.add(Row.text("On " + Amounts.list(hosts) + ", " + edit + ".")));
+        if (wanted.isEmpty()) {
+            rows.add(Row.text("I check VALUE and convert its unit if you name it: `setting " + flag + " "
+                    + SettingUnits.suggestValue(flag) + "`."));
+        }
+        return rows;
+    }
+
+    private static String describeEdit(ConfiguredSetting setting, Optional<String> wanted) {
+        var seen = setting.seen();
+        var host = setting.host();
+        var value = wanted.map(text -> withOwnAddress(text, setting)).orElse("VALUE");
+        if (seen.pod(host).isEmpty()
+                && seen.unit(host).filter(unit -> !unit.masked()).isEmpty()) {
+            var where = new SettingRollout(seen).isKubeadm()
+                    ? "in " + Container.MANIFEST
+                    : "in the form of its other settings: as that flag, as " + SettingNames.toVariable(setting.flag())
+                            + ", or in its YAML file";
+            return "I cannot read etcd's files. Set `--" + setting.flag() + "=" + value + "` " + where;
+        }
+        var place = HostSettings.of(host, seen).locate(setting.flag());
+        if (setting.value().equals(Optional.of(value))) {
+            return place.describe() + " already has that value";
+        }
+        return place.set(place.isYamlKey() && wanted.isPresent() ? SettingUnits.toYaml(setting.flag(), value) : value)
+                .toClause();
+    }
+
+    /// A URL with one member's address is wrong on the others.
+    private static String withOwnAddress(String value, ConfiguredSetting setting) {
+        return setting.seen().voterHosts().stream()
+                .map(host -> "//" + host + ":")
+                .reduce(value, (urls, other) -> urls.replace(other, "//" + setting.host() + ":"));
+    }
+
+    private static Map<String, List<Address>> groupHosts(
+            List<ConfiguredSetting> settings, Function<ConfiguredSetting, String> describe) {
+        return settings.stream()
+                .collect(Collectors.groupingBy(
+                        describe,
+                        LinkedHashMap::new,
+                        Collectors.mapping(ConfiguredSetting::host, Collectors.toList())));
+    }
+}
