@@ -1,6 +1,7 @@
 package dev.quorate.core.approval;
 
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,8 @@ public sealed interface ApprovalDecision {
         return now.isBefore(request.expires()) ? new Waiting(Math.max(1, missing)) : new Expired(request.expires());
     }
 
-    /// The reason on record: the asker's, or the first that an approver gave.
+    /// The reason on record: the asker's, the first that an approver gave, or the finding for which the bot advises
+    /// the plan.
     static Optional<String> findReason(Request request, List<? extends Vote> votes) {
         return request.plan()
                 .ask()
@@ -61,6 +63,10 @@ public sealed interface ApprovalDecision {
                 .or(() -> Vote.approvals(votes).stream()
                         .flatMap(vote -> vote.reason().stream())
                         .filter(why -> !why.isBlank())
+                        .findFirst())
+                .or(() -> request.plan()
+                        .typedRemarks()
+                        .wordsOfKind(Remark.Kind.ADVISED)
                         .findFirst());
     }
 

@@ -43,7 +43,6 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
@@ -130,11 +129,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var store = parts.store();
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
-        var inventories =
-                parts.clusters().stream().map(cluster -> cluster.reader().inventory());
-        notifier = new Notifier(store.outbox(), clock, Inventory.podNamesOf(inventories));
-        endpointChooser = EndpointChooser.forClusters(
-                parts.clusters().stream().map(ClusterPorts::reader).toList());
+        var readers = parts.clusters().stream().map(ClusterPorts::reader).toList();
+        notifier = new Notifier(store.outbox(), clock, readers);
+        endpointChooser = EndpointChooser.forClusters(readers);
         recorder = new RunRecorder(
                 store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
@@ -230,6 +227,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         store,
                         revisionTracker,
                         watch,
+                        clusterQuestions,
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,

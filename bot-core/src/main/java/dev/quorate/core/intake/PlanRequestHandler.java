@@ -12,11 +12,13 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.planning.AdvisedReason;
 import dev.quorate.core.planning.EarlierDenials;
 import dev.quorate.core.planning.KeyRequestReader;
 import dev.quorate.core.planning.PlanFactory;
@@ -62,6 +64,7 @@ public record PlanRequestHandler(
         Store store,
         RevisionTracker revisionTracker,
         Watch watch,
+        ClusterQuestionHandler questions,
         Clock clock) {
 
     void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
@@ -116,8 +119,28 @@ public record PlanRequestHandler(
                         .ifPresent(names -> notifier.tell(incoming.place(), names));
                 preview(incoming, denials.addTo(plan, incoming.text()), queue, attempt.seen());
             }
-            case Plan plan -> propose(incoming, denials.addTo(plan, incoming.text()), queue);
+            case Plan plan -> {
+                var explained = addMissingReason(plan, planRequest, attempt.seen(), queue.cluster());
+                propose(incoming, denials.addTo(explained, incoming.text()), queue);
+            }
         }
+    }
+
+    /// An advised command has no `because`. Some findings need facts that no runbook reads, so if the plan's own
+    /// observation does not call for the plan, the cluster is observed as for a question.
+    private Plan addMissingReason(
+            Plan plan, ParsedCommand.PlanRequest request, ClusterState seen, ClusterReader cluster)
+            throws InterruptedException {
+        if (request.reason().isPresent() || !policy.ruleFor(plan).reason()) {
+            return plan;
+        }
+        var reason = new AdvisedReason(planning, request, plan);
+        var planner = planning.plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
+        var explained = reason.findIn(seen, planner);
+        if (explained.isEmpty()) {
+            explained = reason.findIn(questions.observeHealth(cluster, List.of()), planner);
+        }
+        return explained.orElse(plan);
     }
 
     /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches

@@ -5,6 +5,7 @@ import dev.quorate.core.plan.Remark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// A labeled line of a card. A phase has one part for each step; every other row has one part.
@@ -60,6 +61,15 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Rem
     CardRow withPodNames(PodNames names) {
         var shortened = parts.stream().map(part -> part.withPodNames(names)).toList();
         return new CardRow(names.shorten(label), shortened, isWarning, quotes);
+    }
+
+    /// Rewrites the text outside of code. The quotes move by all that it adds, so that a cut one never counts as whole.
+    CardRow withProse(UnaryOperator<String> rewrite) {
+        var rewritten = parts.stream().map(part -> part.withProse(rewrite)).toList();
+        var added = Line.countCharacters(rewritten) - Line.countCharacters(parts);
+        var moved = new HashMap<>(quotes);
+        moved.replaceAll((_, end) -> end + added);
+        return new CardRow(label, rewritten, isWarning, moved);
     }
 
     CardRow truncate(int most) {

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunState;
@@ -49,12 +50,19 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         details = List.copyOf(details);
     }
 
-    /// Returns the card for a terminal, which has room for everything.
+    /// Returns the whole card, with the members only by their addresses.
     public static CardView unabridged(Card card) {
+        return unabridged(card, MemberNames.NONE);
+    }
+
+    /// Returns the card for a terminal, which has room for everything.
+    public static CardView unabridged(Card card, MemberNames names) {
         var facts = new CardSummaryRows(card);
-        var rows = facts.rows();
+        var namer = names.forOneMessage();
+        var title = namer.apply(title(card));
+        var rows = facts.rows().stream().map(row -> row.withProse(namer)).toList();
         var details = buildDetails(card, rows).stream().map(DetailRow::row).toList();
-        return new CardView(title(card), facts.statusLine(), rows, details, Optional.empty());
+        return new CardView(title, facts.statusLine(), rows, details, Optional.empty());
     }
 
     /// The facts other than warnings are shortened until they take half of the space at most. The rest of the space
@@ -62,18 +70,21 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     public static CardView of(Card card, SizeLimits limits) {
         var about = new CardSummaryRows(card);
         var status = about.statusLine().truncate(LONGEST_STATUS);
-        var facts = shortenToFit(about.rows(), limits);
+        var namer = MemberNames.of(card.plan()).forOneMessage();
+        var title = namer.apply(title(card));
+        var facts = shortenToFit(
+                about.rows().stream().map(row -> row.withProse(namer)).toList(), limits);
         var room = limits.all() - limits.length().applyAsInt(status) - 1;
         var all = buildDetails(card, facts);
         if (dropExcessWarnings(facts, limits, room).size() == facts.size()
                 && countFitting(all, limits, room - limits.totalLength(facts)) == all.size()) {
             return new CardView(
-                    title(card), status, facts, all.stream().map(DetailRow::row).toList(), Optional.empty());
+                    title, status, facts, all.stream().map(DetailRow::row).toList(), Optional.empty());
         }
         var kept = dropExcessWarnings(facts, limits, room - HIDDEN_NOTE_CHARS);
         var shown = countFitting(all, limits, room - HIDDEN_NOTE_CHARS - limits.totalLength(kept));
         return new CardView(
-                title(card),
+                title,
                 status,
                 kept,
                 all.stream().limit(shown).map(DetailRow::row).toList(),

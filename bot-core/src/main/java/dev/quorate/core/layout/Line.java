@@ -6,6 +6,7 @@ import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -107,6 +108,12 @@ public record Line(List<Span> spans) {
                     case CODE -> new Span(names.shortenCommand(span.text()), span.style());
                     case BLOCK, TIME, RELATIVE -> span;
                 })
+                .toList());
+    }
+
+    Line withProse(UnaryOperator<String> rewrite) {
+        return new Line(spans.stream()
+                .map(span -> span.style() == Style.PLAIN ? new Span(rewrite.apply(span.text()), Style.PLAIN) : span)
                 .toList());
     }
 

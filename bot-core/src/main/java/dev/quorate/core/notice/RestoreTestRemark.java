@@ -39,7 +39,8 @@ public record RestoreTestRemark(ClusterState seen) {
     }
 
     private boolean isTested(Action.SendSnapshot sent) {
-        return seen.snapshots().stream().anyMatch(one -> one.sha256().equals(sent.sha256()) && one.is(Proof.Kind.RESTORED));
+        return seen.snapshots().stream()
+                .anyMatch(one -> one.sha256().equals(sent.sha256()) && one.is(Proof.Kind.RESTORED));
     }
 
     private String describeMissingTest() {

@@ -78,9 +78,8 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
 
     /// The cause that its card gave.
     Optional<String> findCause() {
-        return run.plan()
-                .typedRemarks()
-                .wordsOfKind(Remark.Kind.CAUSE)
+        return Stream.of(Remark.Kind.CAUSE, Remark.Kind.ADVISED)
+                .flatMap(run.plan().typedRemarks()::wordsOfKind)
                 .findFirst()
                 .map(words -> CauseText.seenAt(words, run.plan().observedAt()));
     }

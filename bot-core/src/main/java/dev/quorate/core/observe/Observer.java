@@ -109,7 +109,7 @@ public final class Observer {
     }
 
     private ClusterState readFor(Purpose purpose, ClusterReader cluster) throws InterruptedException {
-        return switch (purpose) {
+        var state = switch (purpose) {
             case Purpose.ForDecision(var focus) -> reader(cluster).readAll(focus);
             case Purpose.ForAnswer(var focus, _) ->
                 new StateReader(cluster, clock, TimeoutPolicy.Mode.ANSWER).readAll(focus);
@@ -153,6 +153,8 @@ public final class Observer {
             case Purpose.SetAsideData(var seen, var host, var path) ->
                 new SetAsideDataReader(cluster.hosts()).addSetAsideCopy(host, path, seen);
         };
+        cluster.names().learnMemberNames(state);
+        return state;
     }
 
     /// Without a quorum, only its log tells with which data a pod would vote.

@@ -65,7 +65,9 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
             planned = new SnapshotSpaceGuard(disk).requireSpace(plan, seen);
         }
         if (planned instanceof Plan plan) {
-            planned = cluster.inventory().podNames().addTo(plan);
+            planned = cluster.inventory()
+                    .podNames()
+                    .addTo(cluster.names().memberNames().addTo(plan));
         }
         return new Attempt(planned, complete);
     }

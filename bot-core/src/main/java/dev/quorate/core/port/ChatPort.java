@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -74,6 +75,11 @@ public interface ChatPort {
     interface Live extends ChatPort {
         void showNotice(Place place, Notice notice);
 
+        /// A chat that both people and programs read shows `names` only to the people.
+        default void showNotice(Place place, Notice notice, MemberNames names) {
+            showNotice(place, notice);
+        }
+
         @Override
         default boolean showsWholePlan(RunId run) {
             return true;
@@ -122,6 +128,11 @@ public interface ChatPort {
         @Override
         public void showNotice(Place place, Notice notice) {
             here.showNotice(place, notice);
+        }
+
+        @Override
+        public void showNotice(Place place, Notice notice, MemberNames names) {
+            here.showNotice(place, notice, names);
         }
     }
 

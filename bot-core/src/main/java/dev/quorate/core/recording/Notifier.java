@@ -2,13 +2,15 @@ package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNameShortener;
-import dev.quorate.core.notice.PodNames;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -16,6 +18,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends notices to the chat of a place. A live chat gets them immediately. A chat that can be unreachable, and users
-/// of other bots, get them through the outbox. A failing chat never fails a run. Pods get their own names here.
+/// of other bots, get them through the outbox. A failing chat never fails a run. Pods and members get their
+/// names here.
 public final class Notifier {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
@@ -41,9 +45,11 @@ public final class Notifier {
     private final Outbox outbox;
     private final Clock clock;
     private final PodNameShortener shortener;
+    private final List<ClusterReader> clusters;
 
-    public Notifier(Outbox outbox, Clock clock, PodNames podNames) {
-        shortener = new PodNameShortener(podNames);
+    public Notifier(Outbox outbox, Clock clock, List<? extends ClusterReader> clusters) {
+        this.clusters = List.copyOf(clusters);
+        shortener = new PodNameShortener(Inventory.podNamesOf(clusters.stream().map(ClusterReader::inventory)));
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -153,7 +159,19 @@ public final class Notifier {
     /// A script at a terminal reads from which address a log line comes.
     private Outbox.Outgoing toOutgoing(Place place, Notice notice) {
         return new Outbox.Outgoing(
-                place, isLive(place) ? shortener.shorten(notice) : shortener.shortenWithSource(notice));
+                place,
+                isLive(place) ? shortener.shorten(notice) : memberNames().addTo(shortener.shortenWithSource(notice)));
+    }
+
+    /// A notice does not say which cluster it is about, so an address is named only if all its clusters agree.
+    private MemberNames memberNames() {
+        var all = new HashMap<String, String>();
+        for (var cluster : clusters) {
+            var names = new HashMap<>(cluster.names().memberNames().byHost());
+            cluster.inventory().hosts().forEach(host -> names.putIfAbsent(host.value(), ""));
+            names.forEach((host, name) -> all.merge(host, name, MemberNames::keepIfSame));
+        }
+        return new MemberNames(all);
     }
 
     private boolean usesOutbox(Place place) {
@@ -208,7 +226,7 @@ public final class Notifier {
             }
         }
         if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
-            queued.tellUnstored(place, (Notice.Incident) shortener.shorten(incident));
+            queued.tellUnstored(place, (Notice.Incident) memberNames().addTo(shortener.shorten(incident)));
         }
     }
 
@@ -282,7 +300,7 @@ public final class Notifier {
 
     private void showLive(ChatPort.Live chat, Place place, Notice notice) {
         try {
-            chat.showNotice(place, shortener.shorten(notice));
+            chat.showNotice(place, shortener.shorten(notice), memberNames());
         } catch (RuntimeException e) {
             LOG.error("{} did not take a notice for {}", place.chat(), place.room(), e);
         }

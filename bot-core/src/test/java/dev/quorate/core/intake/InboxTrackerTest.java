@@ -2,7 +2,6 @@ package dev.quorate.core.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.recording.Notifier;
@@ -11,6 +10,7 @@ import dev.quorate.core.rehearsal.MemoryOutbox;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ final class InboxTrackerTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final MemoryInbox inbox = new MemoryInbox();
     private final InboxTracker deliveries =
-            new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, PodNames.NONE), clock);
+            new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, List.of()), clock);
 
     /// If it were handled twice, the stop could halt a run that somebody has since resumed.
     @Test

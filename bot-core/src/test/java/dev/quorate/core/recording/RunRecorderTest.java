@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class RunRecorderTest {
     private final SettableClock clock = new SettableClock(SampleRuns.request().posted());
     private final MemoryAuditRecord journal = new MemoryAuditRecord();
-    private final Notifier notifier = new Notifier(journal.toStore().outbox(), clock, PodNames.NONE);
+    private final Notifier notifier = new Notifier(journal.toStore().outbox(), clock, List.of());
     private final RunRecorder runRecorder = new RunRecorder(
             journal,
             notifier,

@@ -7,7 +7,6 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -51,7 +50,7 @@ final class ApproversTest {
     private final Doorman slack = new Doorman("slack");
 
     private ApproverVerifier approverCheck() {
-        var notifier = new Notifier(new MemoryOutbox(), new SettableClock(NOW), PodNames.NONE);
+        var notifier = new Notifier(new MemoryOutbox(), new SettableClock(NOW), List.of());
         notifier.connect(List.of(new ScriptedChat("console", "unix"), slack));
         return new ApproverVerifier(new MemoryPeople(people), notifier);
     }

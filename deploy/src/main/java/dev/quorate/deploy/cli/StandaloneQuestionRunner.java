@@ -123,7 +123,7 @@ record StandaloneQuestionRunner(
                 .put("cluster", answer.seen().name().value())
                 .put("healthy", answer.isHealthy())
                 .put("text", report.text());
-        var text = report.text();
+        var text = answer.cluster().names().memberNames().addTo(report).text();
         if (call.watch()) {
             text = now.truncatedTo(ChronoUnit.SECONDS) + " " + text;
         } else if (report.file().isPresent()) {

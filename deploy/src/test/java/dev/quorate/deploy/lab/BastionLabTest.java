@@ -215,7 +215,8 @@ final class BastionLabTest {
                 "echo AllowTcpForwarding no | sudo tee /etc/ssh/sshd_config.d/closed.conf; sudo systemctl reload ssh");
         try (var health = LabBot.quorate("health", "--config", config.toString())) {
             assertThat(health.end().text().replaceAll("\\s+", " "))
-                    .contains("2 of 3", "through 10.0.1.3: its sshd forbids forwarding to 127.0.0.1:2379")
+                    .contains("2 of 3")
+                    .containsPattern("10.0.1.3\\)?: its sshd forbids forwarding to 127.0.0.1:2379")
                     .doesNotContain("replace member");
         } finally {
             Lab.on(3, "sudo rm /etc/ssh/sshd_config.d/closed.conf; sudo systemctl reload ssh");

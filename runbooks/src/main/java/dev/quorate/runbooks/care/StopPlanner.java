@@ -197,10 +197,12 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                     remarks.add("etcd on " + host + " gives no vote now, so the quorum stays as it is: " + after.tally()
                             + ".");
                 } else {
-                    remarks.add(Remark.Kind.DETAIL, "The cluster keeps its quorum. Afterwards " + after.tally() + ", and "
-                            + (after.failureTolerance() == 0
-                                    ? "one more failure stops it."
-                                    : "it can lose " + after.failureTolerance() + " more."));
+                    remarks.add(
+                            Remark.Kind.DETAIL,
+                            "The cluster keeps its quorum. Afterwards " + after.tally() + ", and "
+                                    + (after.failureTolerance() == 0
+                                            ? "one more failure stops it."
+                                            : "it can lose " + after.failureTolerance() + " more."));
                 }
             }
             case ClusterHealth.NoQuorum _ ->

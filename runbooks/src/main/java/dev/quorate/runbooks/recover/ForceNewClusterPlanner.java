@@ -300,9 +300,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more member afterwards."));
         if (isEtcd2()) {
-            remarks.add(Remark.Kind.DETAIL, "etcd " + version()
-                    + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as voters.");
-            remarks.add(Remark.Kind.DETAIL, "Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "etcd " + version()
+                            + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as"
+                            + " voters.");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
         }
         if (!version().hasLearners() && !otherHosts().isEmpty()) {
             remarks.add("Writes pause from the moment the second member is added until it has started, because etcd "

@@ -163,8 +163,10 @@ record NewClusterSteps(
 
     Remarks remarks(Genesis genesis) {
         var remarks = new Remarks.Builder();
-        remarks.add(Remark.Kind.DETAIL, "The cluster gets new member ids and the new cluster id " + genesis.clusterId()
-                + ". You do not need to change `cluster-id` in my configuration.");
+        remarks.add(
+                Remark.Kind.DETAIL,
+                "The cluster gets new member ids and the new cluster id " + genesis.clusterId()
+                        + ". You do not need to change `cluster-id` in my configuration.");
         if (places.getFirst().showsVersion()
                 && cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
             remarks.add("The cluster will run etcd " + VersionStep.line(version())

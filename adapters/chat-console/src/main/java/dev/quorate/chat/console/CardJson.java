@@ -8,6 +8,7 @@ import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Digest;
@@ -15,6 +16,7 @@ import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
@@ -25,18 +27,32 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
     }
 
     ObjectNode toPlanJson() {
-        return addRequestFields(addPlanFields(commonFields("plan", cardText()))).node();
+        return toPlanJson(this::cardText);
+    }
+
+    ObjectNode toPlanJson(Function<CardView, String> toText) {
+        var fields = commonFields("plan", toText.apply(CardView.unabridged(card)));
+        return addMemberNames(addRequestFields(addPlanFields(fields)).node(), toText);
+    }
+
+    /// Puts the members' names into the text for people.
+    private ObjectNode addMemberNames(ObjectNode json, Function<CardView, String> toText) {
+        var names = MemberNames.of(card.plan());
+        return names.equals(MemberNames.NONE)
+                ? json
+                : json.put(ConsoleProtocol.BRIEF_FIELD, toText.apply(CardView.unabridged(card, names)));
     }
 
     /// Returns only the plan. A preview has no run and needs no approval, so the request's fields are null.
     ObjectNode toPreviewJson(String text) {
-        var preview = CardView.unabridged(card).asPreview().toPlainText() + "\n\n" + text;
+        Function<CardView, String> toText = view -> view.asPreview().toPlainText() + "\n\n" + text;
+        var preview = toText.apply(CardView.unabridged(card));
         var fields = addPlanFields(line.commonFields("plan", digest.hex(), "", 0, "", preview));
-        return fields.with("expires", "").with("needs", "").node();
+        return addMemberNames(fields.with("expires", "").with("needs", "").node(), toText);
     }
 
     /// The card ends with what to type, because a terminal has no buttons.
-    private String cardText() {
+    private String cardText(CardView view) {
         var plan = card.request().plan();
         var brief = digest.brief();
         var choices = card.state() == RunState.WAITING
@@ -46,7 +62,7 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
         var made = "plan " + brief + " was made from the cluster as it was at " + Utc.clock(plan.observedAt()) + ".\n";
         var link =
                 line.page().map(page -> "Its page: " + page.linkTo(card.run()).url() + "\n");
-        return (CardView.unabridged(card).toPlainText() + "\n\n" + made + link.orElse("") + choices).stripTrailing();
+        return (view.toPlainText() + "\n\n" + made + link.orElse("") + choices).stripTrailing();
     }
 
     private JsonBuilder addPlanFields(JsonBuilder jsonBuilder) {

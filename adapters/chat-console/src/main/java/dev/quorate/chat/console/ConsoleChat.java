@@ -2,6 +2,7 @@ package dev.quorate.chat.console;
 
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.WebPageAddress;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
@@ -127,6 +128,11 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         show(place, notice, clock.now());
     }
 
+    @Override
+    public void showNotice(Place place, Notice notice, MemberNames names) {
+        server.room(place.room()).postNotice(place, notice, names, clock.now());
+    }
+
     /// Sends the link to the one client that asked. The room and its backlog get nothing.
     @Override
     public Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
@@ -145,7 +151,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Shows a notice with the time at which it was first posted.
     public void show(Place place, Notice notice, Instant at) {
-        server.room(place.room()).postNotice(place, notice, at);
+        server.room(place.room()).postNotice(place, notice, MemberNames.NONE, at);
     }
 
     /// Opens the socket and accepts clients. Their messages go to `handler`.

@@ -6,6 +6,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.run.Place;
@@ -62,15 +63,15 @@ final class ConsoleRoom {
         this.lineNumbers = lineNumbers;
     }
 
-    synchronized void postNotice(Place place, Notice notice, Instant at) {
+    synchronized void postNotice(Place place, Notice notice, MemberNames names, Instant at) {
         var json = new NoticeJson(at, place, page);
         if (notice instanceof Notice.CardShown(var card)) {
             json.render(notice, markShown(card.run())).forEach(this::broadcast);
             trackOpenCard(card, new CardJson(card, json));
         } else if (notice instanceof Notice.Incident incident) {
-            json.render(notice, markShown(incident)).forEach(this::broadcast);
+            json.render(notice, markShown(incident), names).forEach(this::broadcast);
         } else {
-            json.render(notice, false).forEach(line -> broadcast(addPodName(line)));
+            json.render(notice, false, names).forEach(line -> broadcast(addPodName(line)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.chat.console;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.WebPageAddress;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.HaltCode;
@@ -54,11 +55,22 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
                         .map(line -> line.put(ConsoleProtocol.BRIEF_FIELD, brief))
                         .toList();
             case Notice.Timed(var answer, _) -> render(answer, first);
-            case Notice.AlreadyAsked(var card) ->
-                List.of(new CardJson(card, this).toPlanJson().put("text", notice.text()));
+            case Notice.AlreadyAsked(var card) -> List.of(new CardJson(card, this).toPlanJson(_ -> notice.text()));
             case Notice.Broken(var run, var text) ->
                 List.of(commonFields("error", "", run, 0, "", text).node());
         };
+    }
+
+    /// Also puts the members' names into the text for people. The fields of `--json` stay as they are.
+    List<ObjectNode> render(Notice notice, boolean first, MemberNames names) {
+        var lines = render(notice, first);
+        var named = names.addTo(notice);
+        if (!named.equals(notice)) {
+            var shown = render(named, first).getFirst();
+            var field = shown.has(ConsoleProtocol.BRIEF_FIELD) ? ConsoleProtocol.BRIEF_FIELD : "text";
+            lines.getFirst().set(ConsoleProtocol.BRIEF_FIELD, shown.get(field));
+        }
+        return lines;
     }
 
     ObjectNode errorJson(String text) {

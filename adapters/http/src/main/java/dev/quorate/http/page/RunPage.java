@@ -100,11 +100,11 @@ record RunPage(
         return facts;
     }
 
-    /// Everything on the card but the approvers and the phases, which have their own places on the page.
+    /// Everything on the card but the phases, which have their own place on the page.
     private static List<CardRow> listRowsToApprove(CardView view, Plan plan) {
         var phases = PlanPhase.of(plan).stream().map(PlanPhase::title).toList();
         var remarks = view.details().stream().filter(row -> !phases.contains(row.label()));
-        return Stream.concat(view.asPreview().facts().stream(), remarks).toList();
+        return Stream.concat(view.facts().stream(), remarks).toList();
     }
 
     /// A card drops the diagnosed cause once its plan is approved. The page is also read long afterwards.

@@ -66,7 +66,8 @@ public final class HostFinder {
                 seen.endpoints().stream().map(view -> view.endpoint().address()));
     }
 
-    private static Stream<Member> listedMembers(ClusterState seen) {
+    /// Without a quorum, these are the lists of all members that answer.
+    public static Stream<Member> listedMembers(ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             return clear.members().stream();
         }

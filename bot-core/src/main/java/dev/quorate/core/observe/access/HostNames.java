@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ public final class HostNames {
     private final Map<Url, MemberId> lastMemberByUrl = new ConcurrentHashMap<>();
 
     private volatile NameTable table;
+    private final AtomicReference<MemberNames> memberNames = new AtomicReference<>(MemberNames.NONE);
 
     /// - `names`: what the members call a configured host, where that differs
     /// - `endpoints`: the configured endpoint behind each endpoint of `inventory`
@@ -73,6 +76,15 @@ public final class HostNames {
     /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
     public Optional<MemberId> lastMemberAt(Url endpoint) {
         return Optional.ofNullable(lastMemberByUrl.get(urlToDial(endpoint)));
+    }
+
+    /// Returns the members' own names as they were last seen, so that an outage does not lose them.
+    public MemberNames memberNames() {
+        return memberNames.get();
+    }
+
+    public void learnMemberNames(ClusterState seen) {
+        memberNames.updateAndGet(known -> known.updatedBy(seen));
     }
 
     /// Keeps the names that a plan has, until this thread releases them.

@@ -7,6 +7,8 @@ import dev.quorate.chat.console.ConsoleProtocol;
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.Samples;
 import dev.quorate.chat.console.SocketPeer;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
@@ -21,6 +23,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -46,6 +50,19 @@ final class ConsoleClientTest {
                              1609 node2
                 """);
             assertThat(fixture.nextReceived().text()).isEqualTo("members");
+        }
+    }
+
+    @Test
+    void people_read_a_members_name_and_json_keeps_the_plain_address() throws Exception {
+        var answer = new Notice.Reported(Report.of(List.of(Report.Row.text("10.0.1.2 is down."))));
+        var names = new MemberNames(Map.of("10.0.1.2", "node2"));
+        try (var _ = lodge().on("diagnose", (to, place) -> to.showNotice(place, answer, names))) {
+            run(options("diagnose", true, false, Optional.empty()));
+            assertThat(out()).contains("10.0.1.2 is down.").doesNotContain("node2");
+
+            said("diagnose");
+            assertThat(out()).contains("node2 (10.0.1.2) is down.");
         }
     }
 
@@ -84,7 +101,7 @@ final class ConsoleClientTest {
             assertThat(out())
                     .startsWith(
                             "02:11:40 UTC Replace member 10.0.1.2 in prod-eu   Needs 2 approvals from etcd-oncall (not"
- + " alice), until 02:26:40 UTC\n")
+                                    + " alice), until 02:26:40 UTC\n")
                     .containsOnlyOnce("1 Stop etcd")
                     .contains("\nNow    2 of 3 members up, can lose 0\n", "\nSay: approve " + Samples.PLAN)
                     .endsWith("""
