@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.certificates.CertificateExpiry.Kind;
+import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -22,12 +23,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `certificates`: the days left for each certificate that the cluster depends on, and what to do about the first.
@@ -52,13 +54,7 @@ record CertificatesQuestion() implements Question {
         var all = CertificateExpiry.listAll(seen);
         var unread = describeUnread(seen, all);
         var rows = new ArrayList<>(List.of(Row.headline(buildHeadline(seen, all, unread))));
-        var width =
-                all.stream().mapToInt(one -> one.where().word().length()).max().orElse(0);
-        all.stream()
-                .sorted(Comparator.comparing(
-                                (CertificateExpiry one) -> one.where().word())
-                        .thenComparing(CertificateExpiry::what))
-                .forEach(one -> rows.add(toRow(one, width, seen.at())));
+        rows.addAll(listRows(all, seen));
         unread.forEach(words -> rows.add(Row.text(words)));
         var due = new Advisor(planner, seen)
                 .advise().findings().stream()
@@ -86,18 +82,42 @@ record CertificatesQuestion() implements Question {
                     + Amounts.plural(expired, " has", " have") + " expired.";
         }
         return "The next certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
-                + formatTimeLeft(all.getFirst(), seen.at()) + ".";
+                + formatTimeLeft(all.getFirst(), seen.at()) + ", on "
+                + LocalDate.ofInstant(all.getFirst().notAfter(), ZoneOffset.UTC) + ".";
     }
 
-    private static Row toRow(CertificateExpiry one, int width, Instant now) {
-        return Row.columns(String.format(
+    /// What is alike on all members gets one row. The next to expire comes first.
+    private static List<Row> listRows(List<CertificateExpiry> all, ClusterState seen) {
+        var members = Stream.concat(
+                        seen.voterHosts().stream(),
+                        ObservedMember.all(seen).stream().map(ObservedMember::host))
+                .map(Address::value)
+                .collect(Collectors.toSet());
+        var placesByText = new LinkedHashMap<String, List<String>>();
+        all.forEach(one -> placesByText
+                .computeIfAbsent(describe(one, seen.at()), _ -> new ArrayList<>())
+                .add(one.where().word()));
+        placesByText.replaceAll(
+                (_, places) -> places.size() > 1 && members.equals(Set.copyOf(places)) ? List.of("members") : places);
+        var width = placesByText.values().stream()
+                .flatMap(List::stream)
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+        var rows = new ArrayList<Row>();
+        placesByText.forEach((text, places) -> places.forEach(
+                place -> rows.add(Row.columns(String.format(Locale.ROOT, "%-" + width + "s  %s", place, text)))));
+        return rows;
+    }
+
+    private static String describe(CertificateExpiry one, Instant now) {
+        return String.format(
                 Locale.ROOT,
-                "%-" + width + "s  %-11s  %9s  %s  %s",
-                one.where().word(),
+                "%-11s  %9s  %s  %s",
                 one.what().words(),
                 formatTimeLeft(one, now),
                 LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC),
-                one.name()));
+                one.name());
     }
 
     private static String formatTimeLeft(CertificateExpiry one, Instant now) {

@@ -139,15 +139,13 @@ public record DiagnoseQuestion() implements Question {
         var findings = advice.findings().stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
-        var rows = new ArrayList<>(
-                findings.stream().anyMatch(Findings::affectsHealth)
-                        ? explainFaults(findings)
-                        : explainWithoutFault(findings, advice));
+        var hasFault = findings.stream().anyMatch(Findings::affectsHealth);
+        var rows = new ArrayList<>(hasFault ? explainFaults(findings) : explainWithoutFault(findings, advice));
         if (!afterCauses.isEmpty()) {
             rows.add(Report.Row.GAP);
             rows.addAll(afterCauses);
         }
-        rows.addAll(RecentEventsText.of(seen));
+        rows.addAll(RecentEventsText.of(seen, hasFault));
         seen.exam().runs().stream()
                 .filter(run -> !run.isUnderWay()
                         && !advice.commands().contains(BotCommand.explain(run).typed()))

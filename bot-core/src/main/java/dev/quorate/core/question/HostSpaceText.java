@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -18,12 +19,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// The part of `space` about the members' hosts. The member with the fullest disk is shown in detail, and the others
-/// in one line each.
+/// in one line each. Hosts with plenty of room share one line.
 record HostSpaceText(ClusterState seen) {
     /// With less, the memory of etcd is worth no explanation.
     private static final long LARGE_HEAP_BYTES = 256L << 20;
 
     private static final long MIN_SHRINKABLE_BYTES = 1 << 20;
+    private static final int DETAILED_FROM_PERCENT = 50;
 
     List<Row> rows() {
         var disks = listDisks();
@@ -40,6 +42,11 @@ record HostSpaceText(ClusterState seen) {
                                             + " in."));
         }
         var host = disks.getFirst().host();
+        if (hasPlentyOfRoom(disks)) {
+            return List.of(Row.text("The fullest disk, on " + host.address() + ", is "
+                    + disks.getFirst().disk().usedPercent() + "% full. " + BotCommand.diagnose(host.address())
+                    + " shows its free space and memory."));
+        }
         var rows = new ArrayList<Row>();
         disks.stream()
                 .filter(usage -> usage.host().address().equals(host.address()))
@@ -72,6 +79,19 @@ record HostSpaceText(ClusterState seen) {
                 .filter(cures -> !cures.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /// Whether every member's disk was read, and neither a disk nor etcd's memory needs an explanation.
+    private boolean hasPlentyOfRoom(List<DiskUsage> disks) {
+        var read = disks.stream().map(usage -> usage.host().address()).toList();
+        return read.containsAll(seen.voterHosts())
+                && cures().isEmpty()
+                && disks.stream()
+                        .noneMatch(usage -> usage.isFilling() || usage.disk().usedPercent() >= DETAILED_FROM_PERCENT)
+                && HeavyClientDetector.detectManyWatchers(seen).findAny().isEmpty()
+                && ObservedMember.all(seen).stream()
+                        .flatMap(member -> member.process().stream())
+                        .allMatch(process -> process.heapBytes() < LARGE_HEAP_BYTES);
     }
 
     /// The fullest first.

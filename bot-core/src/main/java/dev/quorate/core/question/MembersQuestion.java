@@ -1,11 +1,11 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.AdvertisedClientUrls;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
@@ -40,8 +40,9 @@ record MembersQuestion() implements Question {
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var rows = new ArrayList<Report.Row>();
         if (seen.health() instanceof ClusterHealth.Clear clear) {
-            rows.add(Report.Row.text(
-                    "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + Utc.clock(seen.at())));
+            var leader = clear.member(clear.leader()).map(one -> " The leader is " + one.where() + ".");
+            rows.add(Report.Row.headline(seen.name() + " (cluster " + clear.id() + ") has "
+                    + Amounts.count(clear.members().size(), "member") + "." + leader.orElse("")));
             clear.members()
                     .forEach(one -> rows.add(toRow(clear, one, new AdvertisedClientUrls(seen).advertisedBy(one))));
             return Report.of(rows);

@@ -1,5 +1,7 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
@@ -8,18 +10,30 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Report;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// The part of a diagnosis that lists what the watch has seen change lately.
 final class RecentEventsText {
     private static final Duration WINDOW = Duration.ofMinutes(30);
     private static final int MAX_EVENTS = 6;
 
+    /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
+    private static final int SLOW_FSYNC_MILLIS = 100;
+
     private RecentEventsText() {}
 
-    /// Returns no rows if the watch has seen nothing change.
-    static List<Report.Row> of(ClusterState seen) {
+    /// Returns no rows if the watch has seen nothing change. A slow moment of a disk is listed only where it may
+    /// explain a fault.
+    static List<Report.Row> of(ClusterState seen, boolean hasFault) {
         var events = new ArrayList<>(seen.exam().past().since(seen.at().minus(WINDOW)));
+        if (hasFault) {
+            seen.exam().past().members().keySet().stream()
+                    .sorted(Comparator.comparing(Address::value))
+                    .forEach(host -> findSlowestFsync(host, seen).ifPresent(events::add));
+            events.sort(Comparator.comparingLong(event -> event.at().getEpochSecond()));
+        }
         if (events.isEmpty()) {
             return List.of();
         }
@@ -32,6 +46,18 @@ final class RecentEventsText {
                 .skip(Math.max(0, events.size() - MAX_EVENTS))
                 .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));
         return rows;
+    }
+
+    private static Optional<Past.Event> findSlowestFsync(Address host, ClusterState seen) {
+        return Optional.ofNullable(seen.exam().past().members().get(host)).stream()
+                .flatMap(course -> course.recent().stream())
+                .filter(point -> point.fsyncMillis() > SLOW_FSYNC_MILLIS
+                        && point.at().isAfter(seen.at().minus(WINDOW)))
+                .max(Comparator.comparingInt(Past.Point::fsyncMillis))
+                .map(point -> new Past.Event(
+                        point.at(),
+                        "fsync on " + host + " rose to " + Amounts.duration(Duration.ofMillis(point.fsyncMillis()))
+                                + "."));
     }
 
     /// Without what has changed since the watch's last check, the list could contradict the diagnosis above it.

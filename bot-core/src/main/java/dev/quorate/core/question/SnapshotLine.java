@@ -12,11 +12,33 @@ import java.util.StringJoiner;
 
 /// What `snapshots` says of one snapshot.
 record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState seen) {
-    String text() {
-        var sentences = new StringJoiner(" ");
-        sentences.add("`" + snapshot.fileName() + "`: " + snapshot.describeAge(seen.at()) + ", "
+    String figures() {
+        return "`" + snapshot.fileName() + "`: " + snapshot.describeAge(seen.at()) + ", "
                 + Amounts.bytes(snapshot.bytes()) + ", revision " + snapshot.revision()
-                + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + describeOtherCluster() + ".");
+                + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + describeOtherCluster() + ".";
+    }
+
+    /// Whether both have passed a restore test, and this one's notes would add nothing to those of the other.
+    boolean isLike(SnapshotLine other) {
+        return isSound()
+                && other.isSound()
+                && snapshot.copy().equals(other.snapshot.copy())
+                && snapshot.login().equals(other.snapshot.login());
+    }
+
+    private boolean isSound() {
+        return !snapshot.isReplayed()
+                && catalog.isOnDisk(snapshot)
+                && snapshot.proof()
+                        .filter(test -> test.kind() == Proof.Kind.RESTORED)
+                        .isPresent()
+                && snapshot.provenance().agreement().stream().allMatch(found -> found.agreeing() == found.voters())
+                && snapshot.provenance().held().isEmpty()
+                && catalog.findFlaw(snapshot).isEmpty();
+    }
+
+    String text() {
+        var sentences = new StringJoiner(" ").add(figures());
         if (snapshot.isReplayed()) {
             return sentences
                     .add("I replayed it from the change log for a restore.")

@@ -70,7 +70,8 @@ record SnapshotsQuestion() implements Question {
                 .forEach(wanted::add);
         wanted.addAll(oldestOfEachDay(all.stream().skip(MAX_LISTED).toList()));
         var shown = all.stream().filter(wanted::contains).toList();
-        shown.forEach(snapshot -> rows.add(Row.text(new SnapshotLine(snapshot, catalog, seen).text())));
+        rows.addAll(listSnapshots(
+                shown.stream().map(one -> new SnapshotLine(one, catalog, seen)).toList()));
         seen.schedule()
                 .offSite()
                 .ifPresent(listed -> rows.add(Row.text("I last checked the off-site copies in " + listed.place() + " "
@@ -78,8 +79,10 @@ record SnapshotsQuestion() implements Question {
         if (all.size() > shown.size()) {
             rows.add(Row.text("Older ones not shown: " + (all.size() - shown.size()) + "."));
         }
-        rows.add(Row.text(
-                "Backups from other tools appear here only after you have named them in `restore cluster" + " from`."));
+        if (all.isEmpty() || !(seen.health() instanceof ClusterHealth.Clear)) {
+            rows.add(Row.text(
+                    "Backups from other tools appear here only after you have named them in `restore cluster from`."));
+        }
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             return Reports.endWithCommand(
                     rows,
@@ -101,6 +104,22 @@ record SnapshotsQuestion() implements Question {
             return Reports.endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
         }
         return Reports.endWithCommand(rows, "To take one now:", "save snapshot");
+    }
+
+    /// Scheduled snapshots mostly have the same notes, which are told once.
+    private static List<Row> listSnapshots(List<SnapshotLine> lines) {
+        var rows = new ArrayList<Row>();
+        var isAnyShortened = false;
+        for (var at = 0; at < lines.size(); at++) {
+            var line = lines.get(at);
+            var isShortened = at > 0 && line.isLike(lines.get(at - 1));
+            rows.add(Row.text(isShortened ? line.figures() : line.text()));
+            isAnyShortened |= isShortened;
+        }
+        if (isAnyShortened) {
+            rows.add(Row.text("One without a note has passed a restore test, and is stored like the one above it."));
+        }
+        return rows;
     }
 
     private static Optional<String> explainLatest(RestoreChoice choice, SnapshotCatalog catalog) {

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Report;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RecentEventsTextTest {
@@ -38,6 +39,23 @@ final class RecentEventsTextTest {
         assertThat(listEvents(new Ward(), true, 9)).hasSize(8).contains("Recent events (the last 6 of 9):");
     }
 
+    @Test
+    void a_disk_that_was_slow_at_times_gets_one_line_beside_a_fault_and_none_otherwise() {
+        var points = Stream.of(256, 32, 512, 16)
+                .map(millis -> new Past.Point(Scene.AT.getEpochSecond() - 90, true, false, 1, millis, 1, 1))
+                .toList();
+        var past = new Past(Map.of(Scene.address(2), new Past.Course(points, List.of())), List.of(ELECTION));
+        var now = new Ward().seen();
+        var seen = now.with(now.exam().after(past));
+
+        assertThat(Report.of(RecentEventsText.of(seen, true)).text())
+                .containsOnlyOnce("fsync")
+                .containsSubsequence("rose to 512 ms", ELECTION.text());
+        assertThat(Report.of(RecentEventsText.of(seen, false)).text())
+                .contains(ELECTION.text())
+                .doesNotContain("fsync");
+    }
+
     /// `wasUp` is what the watch last saw of the second member.
     private static List<String> listEvents(Ward ward, boolean wasUp, int elections) {
         var point = new Past.Point(Scene.AT.getEpochSecond() - 5, wasUp, false, 1, 1, 1, 1);
@@ -45,7 +63,7 @@ final class RecentEventsTextTest {
                 Map.of(Scene.address(2), new Past.Course(List.of(point), List.of())),
                 Collections.nCopies(elections, ELECTION));
         var seen = ward.seen();
-        return RecentEventsText.of(seen.with(seen.exam().after(past))).stream()
+        return RecentEventsText.of(seen.with(seen.exam().after(past)), true).stream()
                 .map(Report.Row::text)
                 .toList();
     }

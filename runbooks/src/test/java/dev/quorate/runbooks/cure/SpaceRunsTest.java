@@ -394,7 +394,9 @@ class SpaceRunsTest {
     @Test
     void space_accounts_for_the_disk_and_does_not_call_a_full_one_nothing_to_do() throws InterruptedException {
         bot.interceptor.showLogs();
-        assertThat(bot.answer("alice", "space")).contains("There is nothing to do", "Memory of 10.0.1.1");
+        assertThat(bot.answer("alice", "space"))
+                .contains("There is nothing to do", "The fullest disk, on 10.0.1.1")
+                .doesNotContain("Memory of");
 
         var parts = Map.of(
                 HostExam.DataPart.DATABASE,

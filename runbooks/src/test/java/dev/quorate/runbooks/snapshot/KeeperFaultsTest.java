@@ -35,6 +35,15 @@ final class KeeperFaultsTest {
     private final SnapshottingBot bot = new SnapshottingBot(RetentionPolicy.keepLast(2), Runnable::run);
     private final CountingCluster cluster = bot.cluster;
 
+    @Test
+    void without_a_fault_the_notes_of_the_snapshots_are_told_once() {
+        bot.periods(3);
+
+        assertThat(bot.answer("snapshots"))
+                .containsOnlyOnce("Passed a restore test")
+                .contains("One without a note");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void a_member_with_other_data_is_told_once_and_sends_no_snapshot(int member) {

@@ -260,7 +260,13 @@ final class SnapshotHistory {
         assertThat(lines).hasSizeGreaterThanOrEqualTo(Math.min(10, cluster.folder.files.size()));
         assertThat(lines.stream().map(line -> cluster.truth(line.group(1)).elapsed()))
                 .isSortedAccordingTo(Comparator.reverseOrder());
-        lines.forEach(line -> checkClaims(cluster.truth(line.group(1)), line.group(2)));
+        // A line without notes claims those of the line above.
+        var notes = "";
+        for (var line : lines) {
+            var parts = line.group(2).split("\\. ", 2);
+            notes = parts.length == 2 ? parts[1] : notes;
+            checkClaims(cluster.truth(line.group(1)), parts[0] + ". " + notes);
+        }
     }
 
     private void checkClaims(CountingCluster.Truth truth, String claims) {

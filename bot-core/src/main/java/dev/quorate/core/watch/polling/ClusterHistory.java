@@ -2,7 +2,6 @@ package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -40,9 +39,6 @@ public final class ClusterHistory {
     private static final Duration REVISION_INTERVAL = Duration.ofSeconds(10);
 
     private static final int MAX_EVENTS = 30;
-    /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
-    private static final int SLOW_FSYNC_MILLIS = 100;
-    private static final int MIN_FSYNC_SAMPLES = 5;
 
     /// Tells which endpoint is dialed, because the name that an observation has for it may change.
     private final UnaryOperator<Url> toDialedUrl;
@@ -73,7 +69,6 @@ public final class ClusterHistory {
         private Address host;
         private long secondsBetweenSizes = 60;
         private int fsyncMillis = Past.Point.NOT_READ;
-        private boolean isFsyncSlow;
         private Optional<Instant> startedAt = Optional.empty();
 
         MemberSeries(Address host) {
@@ -245,15 +240,6 @@ public final class ClusterHistory {
         var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
         series.fsyncMillis =
                 syncs.map(times -> (int) times.nearlyAllWithin().toMillis()).orElse(Past.Point.NOT_READ);
-        if (syncs.isEmpty()) {
-            return;
-        }
-        var isFsyncSlow = series.fsyncMillis > (series.isFsyncSlow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
-        if (isFsyncSlow != series.isFsyncSlow && (isFsyncSlow || syncs.get().count() >= MIN_FSYNC_SAMPLES)) {
-            series.isFsyncSlow = isFsyncSlow;
-            var time = Amounts.duration(Duration.ofMillis(series.fsyncMillis));
-            addEvent(at, "fsync on " + series.host + (isFsyncSlow ? " rose to " : " fell to ") + time + ".");
-        }
     }
 
     synchronized void noteLeaderAndAlarms(ClusterState seen) {

@@ -52,7 +52,7 @@ final class CertificateExpiryTest {
         assertThat(report.text())
                 .startsWith("A certificate of prod-eu has expired.")
                 .containsPattern("10.0.1.1  client port +EXPIRED")
-                .containsPattern("10.0.1.1  client port +\\d+ days");
+                .containsPattern("members +client port +\\d+ days");
     }
 
     @Test
