@@ -20,11 +20,6 @@ story_patroni_keys() {
   check_patroni patroni-keys 0
 }
 
-patronictl() {
-  PYTHONPATH="$unpacked/usr/lib/python3/dist-packages" LD_LIBRARY_PATH=$libraries no_proxy='*' \
-    /usr/bin/python3 "$unpacked/usr/bin/patronictl" --config-file "$work/patroni/1.yaml" "$@"
-}
-
 has_switchover() { [[ $(patronictl list) == *'Switchover scheduled at'* ]]; }
 
 # Prints the key with its value, revisions and lease, or nothing.

@@ -4,13 +4,17 @@
 # The life of the leader's key. A primary that cannot renew it has stepped down by then.
 patroni_ttl=30
 
-start_patroni() {
+unpack_patroni() {
   local package
   unpacked=$work/packages
   for package in "$patroni_packages"/*.deb; do dpkg-deb --extract "$package" "$unpacked"; done
   postgres_bin=$(echo "$unpacked"/usr/lib/postgresql/*/bin)
   libraries=$unpacked/usr/lib/$(uname -m)-linux-gnu
   install -d -m 700 -o nobody "$work/patroni"
+}
+
+start_patroni() {
+  unpack_patroni
   start_node 1
   primary=$!
   eventually node_is 1 primary || stop 2 "Patroni has no primary: $(tail -n 3 "$work/patroni1.log")"
@@ -21,22 +25,22 @@ start_patroni() {
   start_writing insert
 }
 
-start_node() { # NODE
+start_node() { # NODE [SCOPE [SETTING]]
   local folder=$work/patroni hosts login=''
   [[ ! -e $state/etcd-password ]] || login=", username: root, password: \"$(<"$state/etcd-password")\""
   hosts=$(printf '%s:2379,' "${members[@]}")
   cat >"$folder/$1.yaml" <<END
-scope: story
+scope: ${2:-story}
 name: node$1
-restapi: {listen: "$near:801$1", connect_address: "$near:801$1"}
+restapi: {listen: "$near:$((8010 + $1))", connect_address: "$near:$((8010 + $1))"}
 etcd3: {hosts: "${hosts%,}"$login}
 bootstrap:
-  dcs: {ttl: $patroni_ttl, loop_wait: 10, retry_timeout: 10}
+  dcs: {ttl: $patroni_ttl, loop_wait: 10, retry_timeout: 10${3:+, $3}}
   initdb: [no-sync]
   pg_hba: ["host all all $near/32 trust", "host replication all $near/32 trust"]
 postgresql:
-  listen: $near:544$1
-  connect_address: $near:544$1
+  listen: $near:$((5440 + $1))
+  connect_address: $near:$((5440 + $1))
   data_dir: $folder/data$1
   bin_dir: $postgres_bin
   pgpass: $folder/pgpass$1
@@ -50,11 +54,16 @@ END
     /usr/bin/python3 "$unpacked/usr/bin/patroni" "$folder/$1.yaml" >"$work/patroni$1.log" 2>&1 </dev/null &
 }
 
-node_is() { curl --silent --fail --max-time 2 --noproxy '*' --output /dev/null "http://$near:801$1/$2"; } # NODE ROLE
+patronictl() {
+  PYTHONPATH="$unpacked/usr/lib/python3/dist-packages" LD_LIBRARY_PATH=$libraries no_proxy='*' \
+    /usr/bin/python3 "$unpacked/usr/bin/patronictl" --config-file "$work/patroni/1.yaml" "$@"
+}
+
+node_is() { curl --silent --fail --max-time 2 --noproxy '*' --output /dev/null "http://$near:$((8010 + $1))/$2"; } # NODE ROLE
 
 sql() { # NODE STATEMENT
   LD_LIBRARY_PATH=$libraries PGCONNECT_TIMEOUT=5 PGOPTIONS='-c statement_timeout=10s' \
-    "$postgres_bin/psql" --no-psqlrc --quiet --no-align --tuples-only --host="$near" --port="544$1" --username=postgres --command="$2"
+    "$postgres_bin/psql" --no-psqlrc --quiet --no-align --tuples-only --host="$near" --port="$((5440 + $1))" --username=postgres --command="$2"
 }
 
 insert() { sql 1 "insert into story values ($1)"; } # NUMBER

@@ -49,6 +49,8 @@ story_kube_restore() {
 repair_from_snapshot() { # WRITES-BEFORE-THE-SNAPSHOT
   tail -n +$(($1 + 1)) "$work/acknowledged" | cut -d' ' -f1 >"$work/given-up"
   repair 'restore cluster from latest'
+  expect "$card" 'Kubernetes.*Running pods go on.*restart kube-apiserver'
+  expect "$answer" 'Restart kube-apiserver'
 }
 
 # With the suite's own etcd, which is as old as its Patroni.
@@ -58,6 +60,7 @@ story_patroni_replace() {
   start_patroni
   member=$(eventually member_of_primary) || stop 2 "the primary has no connection to etcd."
   replace_wiped "$member"
+  expect "$card" 'Patroni.*No failover is expected'
   check_patroni patroni-replace 0
 }
 

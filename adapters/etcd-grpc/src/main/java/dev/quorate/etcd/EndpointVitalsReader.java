@@ -51,8 +51,12 @@ record EndpointVitalsReader(
         });
         var launch = startIfWanted(parts.contains(Vitals.Part.LAUNCH), () -> readLaunch(endpoint, within));
         var denial = startIfWanted(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.findDenial(endpoint, within));
-        var kubernetes =
-                startIfWanted(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
+        var kubernetes = startIfWanted(
+                parts.contains(Vitals.Part.KUBERNETES),
+                () -> contents.readClientKeys(endpoint, within, ClientKeysReader::hasKubernetes));
+        var clients = startIfWanted(
+                parts.contains(Vitals.Part.CLIENTS),
+                () -> contents.readClientKeys(endpoint, within, ClientKeysReader::readClients));
         var usage = startIfWanted(
                 parts.contains(Vitals.Part.USAGE),
                 () -> Optional.of(contents.readUsage(endpoint, within.minus(within.dividedBy(20)))));
@@ -74,7 +78,11 @@ record EndpointVitalsReader(
                         awaitPart(port, deadline).orElseGet(Contact.Untried::new),
                         awaitPart(denial, deadline),
                         awaitPart(metrics, deadline).stream().toList())
-                .holding(new Contents(awaitPart(kubernetes, deadline), awaitPart(usage, deadline), history))
+                .holding(new Contents(
+                        awaitPart(kubernetes, deadline),
+                        awaitPart(usage, deadline),
+                        history,
+                        awaitPart(clients, deadline)))
                 .withGateway(awaitPart(gateway, deadline))
                 .withLaunch(awaitPart(launch, deadline));
     }

@@ -31,7 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -39,10 +38,6 @@ import java.util.function.Function;
 
 /// Finds out what a member holds, without keeping any of it.
 final class KeyspaceReader {
-    /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its
-    /// start.
-    private static final List<String> KUBERNETES_KEYS = List.of("compact_rev_key", "/registry/namespaces/default");
-
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final long PING_SECONDS = 20;
 
@@ -61,12 +56,12 @@ final class KeyspaceReader {
     }
 
     /// Empty if the member does not tell.
-    Optional<Boolean> hasKubernetes(Url endpoint, Duration within) {
+    <T> Optional<T> readClientKeys(Url endpoint, Duration within, Function<ClientKeysReader, T> reading) {
         var deadline = GrpcDeadlines.after(within);
         try {
             return Optional.of(callMember(endpoint, deadline, channel -> {
-                var keys = new RangeKeyReader(KVGrpc.newBlockingStub(channel).withDeadline(deadline));
-                return KUBERNETES_KEYS.stream().anyMatch(keys::exists);
+                var keys = KVGrpc.newBlockingStub(channel).withDeadline(deadline);
+                return reading.apply(new ClientKeysReader(keys));
             }));
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();

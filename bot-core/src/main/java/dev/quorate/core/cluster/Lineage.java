@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// - `continuity`: whether it still serves the history that the bot has seen
 /// - `oldestKeys`: the first keys of that history, in hex, each with the revision that created it
 /// - `stops`: the hosts of the members that `stop member` has stopped, and no later plan has started or emptied
+/// - `clients`: the programs that use it, as last read
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -32,7 +33,8 @@ public record Lineage(
         RecordedSnapshotUses snapshots,
         Continuity continuity,
         Map<String, Long> oldestKeys,
-        Map<Address, PlannedStop> stops) {
+        Map<Address, PlannedStop> stops,
+        Clients clients) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -80,19 +82,23 @@ public record Lineage(
             Map<String, ClusterId> setAside,
             RecordedSnapshotUses snapshots,
             Continuity continuity) {
-        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of(), Map.of());
+        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of(), Map.of(), Clients.UNKNOWN);
     }
 
     public Lineage withOldestKeys(Map<String, Long> known) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients);
     }
 
     public Lineage withStops(Map<Address, PlannedStop> recorded) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients);
+    }
+
+    public Lineage with(Clients read) {
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read);
     }
 
     public Lineage with(Continuity found) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -142,7 +148,8 @@ public record Lineage(
                 snapshots,
                 continuity,
                 oldestKeys,
-                stops);
+                stops,
+                clients);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
@@ -157,7 +164,8 @@ public record Lineage(
                 snapshots,
                 continuity,
                 oldestKeys,
-                stops);
+                stops,
+                clients);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -44,7 +44,9 @@ public record Vitals(
         /// The number of keys, now and at some earlier revisions.
         KEY_HISTORY,
         /// What the member's command line tells of its installation.
-        LAUNCH
+        LAUNCH,
+        /// Which programs keep their data there, with Patroni's settings.
+        CLIENTS
     }
 
     public enum Denial {

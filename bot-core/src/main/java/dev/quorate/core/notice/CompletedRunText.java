@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
@@ -17,6 +18,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -102,7 +104,7 @@ public final class CompletedRunText {
     /// What the finished plan leaves to people, whatever state the cluster is in later.
     static Stream<String> listLastingWork(Plan plan) {
         return Stream.concat(
-                        plan.typedRemarks().wordsOfKind(Remark.Kind.AFTERWARDS),
+                        findFollowUps(plan),
                         Stream.of(
                                 SetAsideDataText.describeStrandedWrites(plan),
                                 adviseEndpointUpdate(plan),
@@ -111,9 +113,21 @@ public final class CompletedRunText {
                 .filter(text -> !text.isEmpty());
     }
 
+    private static Stream<String> findFollowUps(Plan plan) {
+        var remarks = plan.typedRemarks();
+        var work = new ArrayList<>(remarks.wordsOfKind(Remark.Kind.AFTERWARDS).toList());
+        var isRebuilt = plan.makesItAnew() || plan.survivor().isPresent();
+        if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {
+            work.add("Restart " + ClientImpact.KUBERNETES_RESTARTS + ".");
+        }
+        if (isRebuilt && remarks.has(Remark.Kind.PATRONI)) {
+            work.add("Check `patronictl list`. If it shows maintenance mode, `patronictl resume` ends the pause.");
+        }
+        return work.stream();
+    }
+
     private static String listFollowUps(Plan plan) {
-        return plan.typedRemarks()
-                .wordsOfKind(Remark.Kind.AFTERWARDS)
+        return findFollowUps(plan)
                 .collect(Collectors.collectingAndThen(
                         Collectors.joining("\n"), text -> text.isEmpty() ? "" : " " + text));
     }

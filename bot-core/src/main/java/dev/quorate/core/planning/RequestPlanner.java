@@ -58,7 +58,8 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
         if (planned instanceof Plan plan) {
             var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
             var planner = planning.plannerWithoutReads(cluster.inventory());
-            var explained = new PlanCauseAnnotator(runbook, complete, planner).annotate(plan);
+            var explained = new PlanCauseAnnotator(runbook, complete, planner)
+                    .annotate(new PlanClientAnnotator(plan, complete).annotate());
             planned = readiness.decide(new RestoreTestRemark(seen.with(withPast.schedule())).addTo(explained));
         }
         if (planned instanceof Plan plan && !planRequest.preview()) {

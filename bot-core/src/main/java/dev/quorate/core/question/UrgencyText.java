@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Availability;
+import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
@@ -20,6 +21,8 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Remark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -51,31 +54,31 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
             case Availability.Defragmenting _ -> "";
             case Availability.Unseen _ -> "I cannot tell whether reads and writes work. Check that from a client now.";
         };
-        return text.isBlank() ? List.of() : List.of(Report.Row.text(text.strip()));
+        var rows = new ArrayList<Report.Row>();
+        if (!text.isBlank()) {
+            rows.add(Report.Row.text(text.strip()));
+        }
+        rows.addAll(clientRows());
+        return rows;
+    }
+
+    /// Returns a row for each program that is known to use the cluster, unless clients can write.
+    public List<Report.Row> clientRows() {
+        var impact = assessImpact();
+        if (impact.interruption().allowsWrites()) {
+            return List.of();
+        }
+        return impact.remarks().stream().map(Remark::text).map(Report.Row::text).toList();
     }
 
     /// What this means for the programs that use etcd, for somebody who asks about them.
     public String describeClients() {
-        var kubernetes = switch (Availability.of(seen, findings)) {
-            case Availability.Serving(var clear, _) -> describeApiServers(clear);
-            case Availability.MajorityClosed(var clear) -> describeApiServers(clear);
-            case Availability.RefusingWrites _ ->
-                "Kubernetes keeps its running pods, but cannot change or reschedule anything.";
-            case Availability.NoQuorum _, Availability.Split _, Availability.Defragmenting _ ->
-                "Kubernetes keeps its running pods without etcd, but cannot change or reschedule anything.";
-            case Availability.NoReadyPod _, Availability.NoValidCertificate _, Availability.Unreachable _ ->
-                "If its API servers cannot connect, Kubernetes keeps its running pods, but cannot change or"
-                        + " reschedule anything.";
-            case Availability.Unseen _ -> "";
-        };
-        return ("I see only etcd, and not its clients. " + kubernetes).strip();
+        return assessImpact().describe();
     }
 
-    private String describeApiServers(ClusterHealth.Clear clear) {
-        return unusableHosts(clear).isEmpty()
-                ? ""
-                : "A Kubernetes API server works if it has the address of a member that is up. With kubeadm,"
-                        + " each one uses only the member on its own host. Running pods are not affected.";
+    private ClientImpact assessImpact() {
+        var interruption = ClientImpact.Interruption.of(seen, findings);
+        return new ClientImpact(seen.lineage().clients(), interruption, ClientImpact.Rollback.NONE);
     }
 
     private String describeService(ClusterHealth.Clear clear) {

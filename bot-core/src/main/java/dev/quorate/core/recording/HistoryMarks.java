@@ -21,7 +21,7 @@ final class HistoryMarks {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryMarks.class);
 
     /// No chat has this name, so the entries share the table of the chats' own.
-    private static final String OWNER = "history";
+    static final String OWNER = "history";
 
     private record Unwritten(MarkText lost, MarkText mark) {}
 

@@ -72,6 +72,7 @@ public final class RevisionTracker {
 
     private final RevisionStore revisions;
     private final HistoryMarks marks;
+    private final ClientTracker clients;
     private final LineageReader lineages;
     private final Clock clock;
 
@@ -81,6 +82,7 @@ public final class RevisionTracker {
     public RevisionTracker(Store store, LineageReader lineages, Clock clock) {
         revisions = store.revisions();
         marks = new HistoryMarks(store);
+        clients = new ClientTracker(store.outbox(), clock);
         this.lineages = lineages;
         this.clock = clock;
     }
@@ -97,8 +99,13 @@ public final class RevisionTracker {
     }
 
     /// Like `addClusterHistory`, after it has checked the cluster against the mark and stored the result. An
-    /// observation that already has a sighting is a poll of the watch, with that of the poll before.
+    /// observation that already has a sighting is a poll of the watch, with that of the poll before. It also adds
+    /// the cluster's clients.
     public ClusterState addHistoryAndSave(ClusterState seen, ClusterReader cluster) {
+        return clients.addClients(checkAndAddPast(seen, cluster), cluster.etcd(), isPoll(seen));
+    }
+
+    private ClusterState checkAndAddPast(ClusterState seen, ClusterReader cluster) {
         var memory = recall(cluster.inventory());
         try {
             for (var checks = 0; checks < MAX_CHECKS && canCheck(seen, memory); checks++) {

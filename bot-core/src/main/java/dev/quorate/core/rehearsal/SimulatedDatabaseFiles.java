@@ -2,6 +2,7 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyHistory;
@@ -30,6 +31,7 @@ class SimulatedDatabaseFiles {
     long history;
     long quota = 2L << 30;
     boolean holdsKubernetes;
+    List<Clients.PatroniScope> patroniScopes = List.of();
     Duration defragPause = Duration.ZERO;
     int mostBlocked;
 
@@ -75,7 +77,10 @@ class SimulatedDatabaseFiles {
                         .map(data -> KeyHistory.read(
                                 new KeyCount(data.revision, data.newestChange.keyCount),
                                 data.compactRevision,
-                                revision -> OptionalLong.of(data.newestChange.atRevision(revision).keyCount))));
+                                revision -> OptionalLong.of(data.newestChange.atRevision(revision).keyCount))),
+                parts.contains(Vitals.Part.CLIENTS)
+                        ? Optional.of(new Clients(holdsKubernetes, patroniScopes, false))
+                        : Optional.empty());
     }
 
     CallOutcome compact(SimulatedMember via, long revision) {

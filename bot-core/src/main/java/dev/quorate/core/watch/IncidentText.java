@@ -15,6 +15,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.question.UrgencyText;
 import dev.quorate.core.watch.alert.AlertText;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
@@ -115,6 +116,7 @@ final class IncidentText {
             rows.add(Report.Row.text("I get no healthy answer from etcd on "
                     + down.stream().map(Formats::sanitizeName).collect(Collectors.joining(", ")) + "."));
         }
+        rows.addAll(new UrgencyText(poll.seen(), poll.findings()).clientRows());
         rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
         rows.add(Report.Row.command("diagnose"));
         return Report.of(rows)

@@ -1,9 +1,11 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Lets a test fill the members' databases and slow their defragmentation. Each public method locks the cluster.
@@ -64,6 +66,12 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
     public void skipDefragmentationAtStart() {
         synchronized (lock()) {
             defragmentsAtStart = false;
+        }
+    }
+
+    public void servePatroni(Clients.PatroniScope... scopes) {
+        synchronized (lock()) {
+            patroniScopes = List.of(scopes);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.ClientsReader;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -29,7 +30,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /// Answers a question of the chat without a bot, for the configuration's clusters or for any endpoint.
 record StandaloneQuestionRunner(
@@ -80,7 +80,9 @@ record StandaloneQuestionRunner(
         try (var _ = streams.showProgress("checking")) {
             return BatchRunner.mapThrottled(clusters, cluster -> {
                 var seen = observer.observe(
-                        cluster, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), question.details());
+                        cluster,
+                        new Purpose.ForAnswer(List.of(), new ClientsReader(cluster.etcd())::addTo),
+                        question.details());
                 var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
                 return new ClusterAnswer(
                         cluster, seen, RebootWarning.answer(question, target, List.of(), seen, plannerFor(cluster)));

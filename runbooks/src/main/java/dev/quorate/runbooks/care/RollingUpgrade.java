@@ -122,7 +122,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                 .filter(step -> hasStrictAuth(step.to()) && !hasStrictAuth(step.from()))
                 .findFirst()
                 .ifPresent(step -> remarks.add(Remark.of(
-                        Remark.Kind.NOTE,
+                        now.seen().lineage().clients().hasPatroni() ? Remark.Kind.PATRONI : Remark.Kind.NOTE,
                         "If authentication is on, etcd " + step.to()
                                 + " requires a login to list the members and to renew leases."
                                 + " Patroni supports that from version 4.1.1.")));

@@ -160,9 +160,10 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 + (others.isEmpty()
                         ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
                         : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + ".");
+        var example = cluster.seen().lineage().clients().kubernetes() ? "" : ", such as kube-apiserver";
         remarks.add(
                 Remark.Kind.AFTERWARDS,
-                "Restart every client that has a watch cache, such as kube-apiserver."
+                "Restart every client that has a watch cache" + example + "."
                         + (cluster.isStatefulSet() ? "" : growth));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));

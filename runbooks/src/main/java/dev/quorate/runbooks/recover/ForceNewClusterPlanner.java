@@ -313,7 +313,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             remarks.add("Writes pause from the moment the second member is added until it has started, because etcd "
                     + version() + " has no learners. I prepare its host first to keep that pause short.");
         }
-        remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
+        if (!cluster.seen().lineage().clients().kubernetes()) {
+            remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
+        }
         if (chosen.place().showsVersion()) {
             remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
         }

@@ -49,7 +49,8 @@ record RevisionBump(
         return "The cluster's revision goes back to " + source.revision()
                 + (highestRevision() > source.revision() ? ", from " + highestRevision() + " or more" : "")
                 + ". After the restore, you must restart every client that watches or caches keys, such as"
-                + " kube-apiserver, Patroni, Calico or CoreDNS. Otherwise those clients serve stale data without an"
+                + (cluster.seen().lineage().clients().kubernetes() ? "" : " kube-apiserver,")
+                + " Patroni, Calico or CoreDNS. Otherwise those clients serve stale data without an"
                 + " error.";
     }
 

@@ -1,0 +1,111 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.Clients;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
+import dev.quorate.core.observe.ClientsReader;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Remembers which programs use each cluster, because that matters most when no member can tell.
+final class ClientTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientTracker.class);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(10);
+
+    /// A pause begins and ends at any time.
+    private static final Duration POLL_INTERVAL_WITH_PATRONI = Duration.ofMinutes(1);
+
+    private static final String KUBERNETES_LINE = "kubernetes";
+    private static final String UNREAD_SCOPES_LINE = "unread-scopes";
+    private static final Pattern SCOPE_LINE =
+            Pattern.compile("(?m)^patroni (DEMOTES|UNREADABLE|FAILSAFE|PAUSED) (\\d{1,9}) (\\d{1,9}) (.*)$");
+
+    private final Outbox store;
+    private final Clock clock;
+    private final Map<ClusterName, Duration> lastReads = new ConcurrentHashMap<>();
+
+    ClientTracker(Outbox store, Clock clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /// Adds a new reading, or else the last one. A poll reads only from time to time, and never during an outage.
+    ClusterState addClients(ClusterState seen, EtcdReader etcd, boolean isPoll) {
+        var known = parse(store.metadata(HistoryMarks.OWNER, keyOf(seen.name())).orElse(""));
+        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        if (isPoll && !(hasQuorum && isDue(seen.name(), known))) {
+            return seen.with(seen.lineage().with(known));
+        }
+        lastReads.put(seen.name(), clock.elapsed());
+        // A cluster that has lost its data still has its clients.
+        var isIntact = hasQuorum && !(seen.lineage().continuity() instanceof Continuity.Broken);
+        var clients = new ClientsReader(etcd)
+                .read(seen)
+                .filter(read -> isIntact || !read.isUnknown())
+                .orElse(known);
+        if (!clients.equals(known)) {
+            save(seen.name(), clients);
+        }
+        return seen.with(seen.lineage().with(clients));
+    }
+
+    private boolean isDue(ClusterName cluster, Clients known) {
+        var last = lastReads.get(cluster);
+        var interval = known.hasPatroni() ? POLL_INTERVAL_WITH_PATRONI : POLL_INTERVAL;
+        return last == null || clock.elapsed().minus(last).compareTo(interval) >= 0;
+    }
+
+    private void save(ClusterName cluster, Clients clients) {
+        try {
+            store.markDelivered(HistoryMarks.OWNER, List.of(), Map.of(keyOf(cluster), format(clients)));
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("the clients of {} are not stored yet: {}", cluster, e.getMessage());
+        }
+    }
+
+    private static String keyOf(ClusterName cluster) {
+        return "clients/" + cluster;
+    }
+
+    private static String format(Clients clients) {
+        var lines = new StringJoiner("\n");
+        if (clients.kubernetes()) {
+            lines.add(KUBERNETES_LINE);
+        }
+        if (clients.hasUnreadScopes()) {
+            lines.add(UNREAD_SCOPES_LINE);
+        }
+        for (var scope : clients.patroni()) {
+            lines.add("patroni " + scope.mode() + " " + scope.minSeconds() + " " + scope.maxSeconds() + " "
+                    + scope.name());
+        }
+        return lines.toString();
+    }
+
+    private static Clients parse(String text) {
+        var scopes = SCOPE_LINE
+                .matcher(text)
+                .results()
+                .map(line -> new Clients.PatroniScope(
+                        line.group(4),
+                        Clients.PatroniMode.valueOf(line.group(1)),
+                        Integer.parseInt(line.group(2)),
+                        Integer.parseInt(line.group(3))))
+                .toList();
+        var lines = text.lines().toList();
+        return new Clients(lines.contains(KUBERNETES_LINE), scopes, lines.contains(UNREAD_SCOPES_LINE));
+    }
+}

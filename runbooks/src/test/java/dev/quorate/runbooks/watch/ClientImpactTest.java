@@ -1,0 +1,156 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Clients;
+import dev.quorate.core.cluster.Clients.PatroniMode;
+import dev.quorate.core.cluster.Clients.PatroniScope;
+import dev.quorate.core.detect.ClientImpact;
+import dev.quorate.core.rehearsal.SimulatedMachines;
+import dev.quorate.core.rehearsal.SimulatedUnits;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.TestBot;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// What cards and outages say of Patroni and Kubernetes. The story `patroni-restore` checks that it comes true.
+final class ClientImpactTest {
+    private static final PatroniScope MAIN = new PatroniScope("main", PatroniMode.DEMOTES, 10, 30);
+    private static final PatroniScope SAFE = new PatroniScope("safe", PatroniMode.FAILSAFE, 10, 30);
+    private static final String READ_ONLY = "PostgreSQL (`main`) turns read-only after about 10 to 30 s";
+    private static final String PAUSE_FIRST = "run `patronictl pause --wait` first";
+
+    private WatchingBot bot;
+
+    @BeforeEach
+    void begin() throws InterruptedException {
+        bot = WatchingBot.withStaticList("prod");
+        bot.cluster().databases().servePatroni(MAIN);
+    }
+
+    @AfterEach
+    void end() {
+        bot.close();
+    }
+
+    private String ask(String words) throws InterruptedException {
+        return bot.reply("alice", words).text();
+    }
+
+    @Test
+    void a_harmless_plan_needs_no_pause_and_a_snapshot_has_no_row() throws InterruptedException {
+        assertThat(ask("preview save snapshot")).doesNotContain("Patroni");
+        bot.cluster().wipeMemberData(2);
+
+        assertThat(ask("diagnose")).doesNotContain("Patroni");
+        assertThat(ask("preview replace member 10.0.1.2"))
+                .contains("No failover is expected")
+                .doesNotContain("Kubernetes");
+    }
+
+    @Test
+    void a_patroni_that_stops_with_etcd_fails_over() throws InterruptedException {
+        var _ = new SimulatedUnits(bot.cluster(), "patroni.service", true);
+
+        assertThat(ask("preview restart members")).contains("expect a failover").doesNotContain("No failover");
+    }
+
+    @Test
+    void a_restore_advises_a_pause_only_where_it_helps_and_works() throws InterruptedException {
+        bot.runs("save snapshot");
+        var restore = "preview restore cluster from latest";
+        assertThat(ask(restore)).contains(READ_ONLY, PAUSE_FIRST, "cause a failover");
+
+        bot.cluster().databases().servePatroni(SAFE);
+        assertThat(ask(restore)).contains("(`safe`) stays writable", "before 4.1.3", PAUSE_FIRST);
+
+        bot.cluster().databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30));
+        assertThat(ask(restore))
+                .contains("keeps its primary", "can end a pause")
+                .doesNotContain(PAUSE_FIRST);
+
+        bot.cluster().databases().servePatroni(MAIN, SAFE);
+        IntStream.of(2, 3).forEach(bot.cluster()::kill);
+        assertThat(ask(restore)).contains(READ_ONLY, "(`safe`) stays writable").doesNotContain(PAUSE_FIRST);
+    }
+
+    @Test
+    void the_pause_that_a_card_advises_does_not_void_its_plan() throws InterruptedException {
+        try (var lone = new TestBot(1)) {
+            lone.interceptor.showVitals();
+            lone.cluster.databases().servePatroni(MAIN);
+            var plan = lone.plan("restart members because it is time");
+            assertThat(String.join(" ", lone.newestRun().plan().remarks())).contains(PAUSE_FIRST, "patronictl resume");
+
+            lone.cluster.databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30));
+            lone.approve(plan);
+            lone.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void the_watch_remembers_the_clients_of_a_dead_cluster_across_a_restart() throws InterruptedException {
+        bot.cluster().databases().serveKubernetes();
+        bot.cluster().write();
+        bot.passes(Duration.ofMinutes(12));
+        bot.restartsAfter(() -> IntStream.of(1, 2, 3).forEach(bot.cluster()::kill));
+        bot.seconds(90);
+
+        assertThat(bot.message().text()).contains(READ_ONLY, "Kubernetes: Running pods go on");
+        assertThat(ask("diagnose")).contains(READ_ONLY);
+    }
+
+    @Test
+    void a_cluster_that_comes_back_empty_keeps_its_clients() throws InterruptedException {
+        var machines = new SimulatedMachines(bot.cluster(), bot.clock);
+        machines.write();
+        bot.runs("save snapshot");
+        IntStream.of(1, 2, 3).forEach(machines::emptyDisk);
+        IntStream.of(1, 2, 3).forEach(bot.cluster()::revive);
+        bot.cluster().databases().servePatroni();
+
+        assertThat(ask("preview restore cluster from latest")).contains(READ_ONLY);
+    }
+
+    @Test
+    void a_patroni_that_has_left_is_forgotten() throws InterruptedException {
+        assertThat(ask("preview restart members")).contains("Patroni");
+        bot.cluster().databases().servePatroni();
+
+        assertThat(ask("preview restart members")).doesNotContain("Patroni");
+    }
+
+    @Test
+    void a_full_database_demotes_no_primary() throws InterruptedException {
+        bot.cluster().raise(new Alarm(bot.cluster().memberOn(2), Alarm.Kind.NOSPACE));
+
+        assertThat(ask("diagnose")).contains("primary stays writable").doesNotContain(READ_ONLY);
+    }
+
+    @Test
+    void a_recovery_says_once_what_to_restart_and_again_when_it_is_done() throws InterruptedException {
+        try (var kube = new TestBot(3)) {
+            kube.interceptor.showVitals();
+            kube.cluster.databases().serveKubernetes();
+            IntStream.of(2, 3).forEach(kube.cluster::wipeMemberData);
+            kube.runs("recover cluster from 10.0.1.1");
+
+            assertThat(kube.awaits(RunState.DONE).text()).contains("Restart kube-apiserver");
+            assertThat(String.join(" ", kube.newestRun().plan().remarks())).containsOnlyOnce("kube-apiserver");
+        }
+    }
+
+    @Test
+    void an_answer_about_unknown_clients_is_short_and_conditional() {
+        for (var interruption : ClientImpact.Interruption.values()) {
+            var answer = new ClientImpact(Clients.UNKNOWN, interruption, ClientImpact.Rollback.NONE).describe();
+
+            assertThat(answer).contains("If Patroni", "If Kubernetes");
+            assertThat(answer.split(" ", -1)).hasSizeLessThanOrEqualTo(50);
+        }
+    }
+}
