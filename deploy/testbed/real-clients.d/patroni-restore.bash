@@ -9,7 +9,7 @@
 declare -A first_node=([plain]=1 [safe]=3 [paused]=5 [moved]=7)
 
 story_patroni_restore() {
-  set_stage --auth
+  set_stage
   start_scopes
   request_plan 'save snapshot'
   [[ $card != *Patroni* ]] || wrong "the card of a snapshot speaks of Patroni."
@@ -25,6 +25,34 @@ story_patroni_restore() {
   cut -d' ' -f1 "$work/acknowledged" >"$work/owed"
   await has_all_rows 6
   add_row patroni-restore "$(lacking "$work/owed" "$work/rows6")" 0 0
+}
+
+# With a password, Patroni's token is useless after a restore, and Patroni does not ask for another.
+story_patroni_login() {
+  set_stage --auth
+  # The restored cluster must not reach the token's Raft index by chance.
+  write_keys 300
+  start_patroni
+  repair 'save snapshot'
+  patronictl pause --wait >/dev/null
+  repair 'restore cluster from latest'
+  expect "$card" 'restart Patroni after the restore'
+  expect "$answer" 'restart Patroni after the restore'
+  await has_no_leader
+  restart_node 1
+  await has_patroni_key leader
+  restart_node 2
+  check_patroni patroni-login 0
+}
+
+has_no_leader() { ! has_patroni_key leader; }
+
+restart_node() { # NODE
+  local process
+  process=$(pgrep --parent $$ --full "$work/patroni/$1.yaml")
+  kill "$process"
+  wait "$process" || true
+  start_node "$1"
 }
 
 start_scopes() {
@@ -130,7 +158,7 @@ restore_after_lost_quorum() {
   expect_forecast "$answer" '.?plain.?'
   expect "$answer" 'PostgreSQL \(.?paused.?\) keeps its primary'
   expect "$answer" 'neither failover nor .?patronictl pause.? works'
-  ! patronictl pause plain >/dev/null 2>&1 || wrong "a pause has worked without a quorum."
+  [[ $(patronictl pause plain 2>&1) != *Success* ]] || wrong "a pause has worked without a quorum."
   # Now only the bot's store knows of Patroni.
   lab break 1 kill >/dev/null
   start_bot

@@ -19,6 +19,10 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
     public static final String KUBERNETES_RESTARTS =
             "kube-apiserver, kube-controller-manager, kube-scheduler and the kubelets";
 
+    /// etcd's default token names a Raft index. A restored cluster counts anew, and lets each request wait for that
+    /// index.
+    public static final String PATRONI_RESTART = "If Patroni uses an etcd password, restart Patroni after the restore.";
+
     private static final int MAX_NAMED_SCOPES = 3;
 
     public enum Interruption {
@@ -109,7 +113,8 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
             return meanwhile + " Run `patronictl resume` afterwards.";
         }
         return rollback == Rollback.TO_BACKUP
-                ? meanwhile + " The backup's settings and leader return, which can end a pause and cause a failover."
+                ? meanwhile + " The backup's settings and leader return, which can end a pause and cause a failover. "
+                        + PATRONI_RESTART
                 : meanwhile;
     }
 

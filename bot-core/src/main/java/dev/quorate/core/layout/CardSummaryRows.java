@@ -109,11 +109,18 @@ record CardSummaryRows(Card card) {
         rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
+        clientRow("Patroni", Remark.Kind.PATRONI).ifPresent(rows::add);
+        clientRow("Kubernetes", Remark.Kind.KUBERNETES).ifPresent(rows::add);
         plan().typedRemarks()
                 .ofKind(Remark.Kind.UNTESTED)
                 .forEach(gap -> rows.add(new CardRow("Untested", Line.fromProse(gap.words())).quoting(List.of(gap))));
         rows.addAll(voteRows());
         return rows;
+    }
+
+    private Optional<CardRow> clientRow(String label, Remark.Kind kind) {
+        return findRemark(kind)
+                .map(remark -> new CardRow(label, Line.fromProse(remark.words())).quoting(List.of(remark)));
     }
 
     /// Returns the remarks that go below the steps: those that can change the decision, and are not in these rows.

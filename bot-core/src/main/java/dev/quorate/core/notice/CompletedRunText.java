@@ -120,6 +120,9 @@ public final class CompletedRunText {
         if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {
             work.add("Restart " + ClientImpact.KUBERNETES_RESTARTS + ".");
         }
+        if (plan.makesItAnew() && remarks.has(Remark.Kind.PATRONI)) {
+            work.add(ClientImpact.PATRONI_RESTART);
+        }
         if (isRebuilt && remarks.has(Remark.Kind.PATRONI)) {
             work.add("Check `patronictl list`. If it shows maintenance mode, `patronictl resume` ends the pause.");
         }

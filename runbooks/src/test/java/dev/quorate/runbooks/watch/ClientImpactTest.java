@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.Clients.PatroniMode;
 import dev.quorate.core.cluster.Clients.PatroniScope;
 import dev.quorate.core.detect.ClientImpact;
+import dev.quorate.core.layout.CardView;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedUnits;
 import dev.quorate.core.run.RunState;
@@ -47,8 +49,10 @@ final class ClientImpactTest {
         bot.cluster().wipeMemberData(2);
 
         assertThat(ask("diagnose")).doesNotContain("Patroni");
-        assertThat(ask("preview replace member 10.0.1.2"))
-                .contains("No failover is expected")
+        var preview = (Notice.PlanPreviewed) bot.reply("alice", "preview replace member 10.0.1.2");
+        assertThat(CardView.unabridged(preview.card()).toPlainText())
+                .containsPattern("(?m)^Patroni +No failover is expected")
+                .containsOnlyOnce("No failover")
                 .doesNotContain("Kubernetes");
     }
 
@@ -63,7 +67,7 @@ final class ClientImpactTest {
     void a_restore_advises_a_pause_only_where_it_helps_and_works() throws InterruptedException {
         bot.runs("save snapshot");
         var restore = "preview restore cluster from latest";
-        assertThat(ask(restore)).contains(READ_ONLY, PAUSE_FIRST, "cause a failover");
+        assertThat(ask(restore)).contains(READ_ONLY, PAUSE_FIRST, "cause a failover", "restart Patroni");
 
         bot.cluster().databases().servePatroni(SAFE);
         assertThat(ask(restore)).contains("(`safe`) stays writable", "before 4.1.3", PAUSE_FIRST);
