@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,19 @@ final class CommandsPageTest {
     private static final Path PAGE = Path.of("../docs/reference/commands.md");
     private static final String START = "<!-- commands -->\n";
     private static final String END = "<!-- end -->";
-    private static final String DECISIONS = "Votes and orders";
+    private static final Set<String> DECISIONS =
+            Set.of("approve", "deny", "withdraw", "stop", "resume", "retry", "abort", "quiet", "quiet member");
 
     private final Grammar grammar = new Grammar(Runbooks.all());
 
     @Test
     void the_page_has_every_command() throws IOException {
-        var tables = Stream.of("Questions", "Plans", DECISIONS).map(this::table).collect(Collectors.joining());
+        var tables = grammar.help("all")
+                .lines()
+                .filter(line -> line.endsWith(":"))
+                .map(line -> line.replace(":", ""))
+                .map(this::table)
+                .collect(Collectors.joining());
         var page = Files.readString(PAGE);
         if (Boolean.getBoolean("golden.write")) {
             Files.writeString(
@@ -50,8 +57,7 @@ final class CommandsPageTest {
             assertThat(grammar.parse(command)).as(command).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
             assertThat(CommandButton.of(command).isEmpty())
                     .as(command)
-                    .isEqualTo(commandForm.helpHeading().equals(DECISIONS)
-                            && !commandForm.leadingWords().equals("ack"));
+                    .isEqualTo(DECISIONS.contains(commandForm.leadingWords()));
         }
         assertThat(Stream.of("please approve 7f3a", "quorate stop", "stop.", "/abort", "Stop", "logs " + "a".repeat(92))
                         .flatMap(text -> CommandButton.of(text).stream()))

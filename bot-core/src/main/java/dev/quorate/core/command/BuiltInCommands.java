@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.command.ParsedCommand.QuestionKind;
 import dev.quorate.core.command.ParsedCommand.RunAction;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The commands that are neither a runbook's nor a question about a cluster, in the order of help.
 final class BuiltInCommands {
@@ -19,7 +20,9 @@ final class BuiltInCommands {
             CommandDefinition.of(
                     "withdraw PLAN:PLAN", "cancel your own plan before it runs", new CommandDefinition.Withdraw()),
             CommandDefinition.of(
-                    "explain PLAN:PLAN? [step N:STEP]", "what a plan does and risks", new CommandDefinition.Explain()),
+                    "explain PLAN:PLAN? [step N:STEP]",
+                    Topic.PLAN.summary(),
+                    new CommandDefinition.Explain(Topic.PLAN)),
             CommandDefinition.of(
                     "recheck PLAN:PLAN", "whether a plan still matches the cluster", new CommandDefinition.Recheck()),
             runControl("stop PLAN:PLAN?", "stop the run before its next step", RunAction.STOP),
@@ -42,7 +45,16 @@ final class BuiltInCommands {
             botQuestion("page", "a private link to the web page", QuestionKind.PAGE),
             botQuestion("approvers", "who can approve plans", QuestionKind.APPROVERS),
             botQuestion("whoami", "your name and groups", QuestionKind.WHOAMI),
-            botQuestion("help COMMAND:COMMAND?", "this list, or one command", QuestionKind.HELP));
+            botQuestion("help COMMAND:COMMAND?", "what matters now, `all`, or one command", QuestionKind.HELP));
+
+    /// Commands with a fixed argument, which have a summary and examples of their own.
+    static final List<CommandDefinition> VARIANTS = Stream.concat(
+                    Stream.of(Topic.values())
+                            .filter(topic -> topic != Topic.PLAN && topic != Topic.STATE)
+                            .map(topic -> CommandDefinition.of(
+                                    topic.command(), topic.summary(), new CommandDefinition.Explain(topic))),
+                    Stream.of(CommandDefinition.of("quiet off", "unmute my calls", new CommandDefinition.Quiet())))
+            .toList();
 
     private BuiltInCommands() {}
 

@@ -3,13 +3,10 @@ package dev.quorate.core.command;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Runbook;
+import java.util.Set;
 
 /// One entry of the grammar: its syntax, its help text and its meaning.
 record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
-    static final String QUESTIONS_HEADING = "Questions";
-    static final String PLANS_HEADING = "Plans";
-    static final String DECISIONS_HEADING = "Votes and orders";
-
     /// What the words stand for, before the slots are filled.
     sealed interface Meaning {}
 
@@ -29,7 +26,7 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
 
     record Recheck() implements Meaning {}
 
-    record Explain() implements Meaning {}
+    record Explain(Topic topic) implements Meaning {}
 
     record Preview() implements Meaning {}
 
@@ -45,18 +42,26 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
         return phrase.head();
     }
 
+    /// The first word of its name.
+    String verb() {
+        return leadingWords().split(" ", 2)[0];
+    }
+
     /// Its heading in the help.
     String helpHeading() {
+        return CommandExamples.of(this).subject();
+    }
+
+    /// Whether it is a vote or an order.
+    boolean isDecision() {
         return switch (meaning) {
-            case BotQuestion _, ClusterQuestion _, Explain _, Recheck _ -> QUESTIONS_HEADING;
-            case PlanRequest _, Preview _ -> PLANS_HEADING;
-            case RunControl _, Approve _, Deny _, Withdraw _, Quiet _, Ack _ -> DECISIONS_HEADING;
+            case RunControl _, Approve _, Deny _, Withdraw _, Quiet _ -> true;
+            case BotQuestion _, ClusterQuestion _, Explain _, Recheck _, PlanRequest _, Preview _, Ack _ -> false;
         };
     }
 
-    /// Whether it is a vote or an order. `ack` only stands among them in the help.
-    boolean isDecision() {
-        return helpHeading().equals(DECISIONS_HEADING) && !(meaning instanceof Ack);
+    boolean isPlan() {
+        return meaning instanceof PlanRequest;
     }
 
     /// Whether it is a question about no particular plan.
@@ -66,6 +71,8 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
 
     boolean namesMember() {
         return phrase.parts().stream()
-                .anyMatch(part -> part instanceof Phrase.Slot slot && slot.kind() == Phrase.Kind.MEMBER);
+                .anyMatch(part -> part instanceof Phrase.Slot slot
+                        && Set.of(Phrase.Kind.MEMBER, Phrase.Kind.MEMBERS, Phrase.Kind.ADDRESS)
+                                .contains(slot.kind()));
     }
 }

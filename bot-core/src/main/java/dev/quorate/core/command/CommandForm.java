@@ -41,7 +41,7 @@ public final class CommandForm {
 
     /// Whether it asks for a plan.
     public boolean requestsPlan() {
-        return command.meaning() instanceof CommandDefinition.PlanRequest;
+        return command.isPlan();
     }
 
     /// Returns the fields in the order of the sentence, required ones first.

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -17,6 +18,28 @@ public final class DurationParser {
 
     /// Letter case is otherwise ignored, and configurations with `5M`, `10M` or `30M` for minutes must still load.
     private static final Pattern AMBIGUOUS_MONTHS = Pattern.compile("0*([1-46-9]|11|12) *M");
+
+    private static final Map<String, Integer> NUMBER_WORDS = Map.of(
+            "(?:one|an?(?= (?:hour|day|week)))",
+            1,
+            "(?:two|couple(?: of)?)",
+            2,
+            "three",
+            3,
+            "four",
+            4,
+            "five",
+            5,
+            "six",
+            6,
+            "ten",
+            10,
+            "fifteen",
+            15,
+            "twenty",
+            20,
+            "thirty",
+            30);
 
     private DurationParser() {}
 
@@ -43,8 +66,13 @@ public final class DurationParser {
 
     /// Returns the first duration in a sentence in lower case, in its short form.
     static Optional<String> findFirst(String text) {
+        var inDigits = text.replaceAll("half (?:an )?hour", "30m");
+        for (var number : NUMBER_WORDS.entrySet()) {
+            inDigits = inDigits.replaceAll(
+                    "\\b" + number.getKey() + "\\b", number.getValue().toString());
+        }
         return NUMBER_WITH_UNIT
-                .matcher(text)
+                .matcher(inDigits)
                 .results()
                 .findFirst()
                 .map(part -> part.group(1) + part.group(2).charAt(0));

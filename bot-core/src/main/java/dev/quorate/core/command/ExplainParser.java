@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-/// Reads what follows `explain`: a plan's id, `step N`, both in either order, or nothing.
+
+/// Reads what follows `explain`: a plan's id, a [Topic] and `step N`. Each is optional, and their order is free.
 
 final class ExplainParser {
     private static final Pattern PLAN_ID = Pattern.compile("[0-9a-f]{" + Digest.SHORTEST + ",64}");
@@ -30,7 +31,8 @@ final class ExplainParser {
                 (PLAN_ID.matcher(word).matches() ? plans : others).add(word);
             }
         });
-        if (!others.isEmpty() || plans.size() > 1 || steps.size() > 1) {
+        var topic = Topic.find(String.join(" ", others));
+        if (topic.isEmpty() || plans.size() > 1 || steps.size() > 1) {
             return ParsedCommand.NotUnderstood.of(
                     RefusalCode.NOT_UNDERSTOOD,
                     "I do not understand the words after `explain`.",
@@ -38,7 +40,7 @@ final class ExplainParser {
                     List.of());
         }
         return new ParsedCommand.Inquiry(
-                Topic.PLAN,
+                topic.get(),
                 rest.cluster().map(ClusterName::new),
                 List.of(),
                 plans.stream().findFirst(),

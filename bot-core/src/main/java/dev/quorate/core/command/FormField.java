@@ -27,6 +27,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case VERSION -> "a version of etcd, as in 3.6";
             case PERIOD -> "as in 30m, 03:00, or 03:00 to 03:10, in UTC; if left out, an hour, or a day with keys";
             case KEYS -> "a key, or a prefix that ends in / or *";
+            case VALUE -> "the new value, as in 8GiB or 250ms";
             case STEP -> "the number of a step";
             case TIME -> "how long, as in 2h or 30m; or off";
         };
@@ -38,7 +39,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
         return switch (kind) {
             case COMMAND, REASON -> value.strip();
             case KEYS -> KeyPattern.parse(value.strip()).map(KeyPattern::word).orElse("");
-            case TIME -> value.replaceAll("\\s+", "");
+            case TIME, VALUE -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
             case SNAPSHOT, PERIOD -> MomentWords.join(value).replaceAll("[\\s,]+", "_");
             case MEMBER, NAME, ADDRESS, CLUSTER, PLAN, RUN, VERSION, STEP ->

@@ -6,6 +6,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.RebootQuestion;
+import dev.quorate.core.question.SettingQuestion;
+import dev.quorate.core.settings.FlagKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,9 +24,6 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private static final Pattern ADDRESS_PREFIX =
             Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/(?![^\\s/]*+/)|please +)");
-
-    /// Whoever shouts or asks, or writes a sentence or a script that we do not know, most likely has an incident.
-    private static final Pattern URGENCY_SIGNS = Pattern.compile("[!?]|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
     private static final Pattern CHANGES_WITH_ARGUMENT =
             Pattern.compile("(?i)changes (?:(?:since|from|between) )?(?:\\d|\\S*[/*])");
@@ -85,8 +84,6 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         }
         var sentence = Sentence.of(text, known);
         var replies = new FreeTextReplies(grammar, known, sentence.cluster());
-        var planRequests = new PlanRequestMatcher(sentence, replies);
-        var botRequests = new BotRequestMatcher(sentence, replies);
         var inquiries = new InquiryMatcher(text, sentence, replies);
         var leadingCommand = grammar.findCommand(text).filter(command -> !command.isQuestion());
         var deletions = new DeletionMatcher(text, known);
@@ -98,36 +95,57 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                             : interpretPartialCommand(leadingCommand.get(), text, sentence, replies))
                     .orElse(parsed);
         }
-        var questions = new QuestionMatcher(sentence, replies);
         // A traceback has its error at the end, so the whole message is searched.
         var paste = ErrorPaste.of(typed);
         return parseCorrected(text, parsed)
                 .or(() -> inquiries.isHypothetical() ? Optional.empty() : findObjection(text, sentence))
                 .or(() -> isTyped(text, paste) ? deletions.match() : Optional.empty())
                 .or(() -> interpretPaste(text, paste, sentence, replies))
-                .or(inquiries::matchInAnySituation)
-                .or(botRequests::matchMuteOrCall)
+                .or(inquiries::matchSteps)
+                .orElseGet(() -> guess(inquiries, paste));
+    }
+
+    private ParsedCommand guess(InquiryMatcher inquiries, ErrorPaste paste) {
+        var sentence = inquiries.sentence();
+        var replies = inquiries.replies();
+        var guesser = new CommandGuesser(sentence, replies);
+        var complaints = new ComplaintMatcher(sentence);
+        var isQuestion = inquiries.isQuestion();
+        var mayObject = !isQuestion
+                && !complaints.mayBeCryForHelp()
+                && known.hasOpenRun().getAsBoolean();
+        return guesser.findSure(FreeTextParser::isQuiet)
+                .or(inquiries::matchTakeDown)
+                .or(inquiries::matchCallRequest)
                 .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
-                .or(questions::matchPeopleOrLogs)
-                .or(inquiries::matchOpenPlan)
-                .or(botRequests::match)
-                .or(() -> inquiries.isOpenQuestion() && inquiries.matchTopic().isPresent()
-                        ? Optional.empty()
-                        : findHesitation(sentence))
-                .or(planRequests::match)
-                .or(questions::matchSpecificQuestion)
-                .or(inquiries::matchTopic)
-                .or(() -> inquiries.isQuestion() ? Optional.empty() : findInformalVote(sentence, replies))
-                .or(() -> inquiries.isOpenQuestion() ? Optional.empty() : planRequests.matchUnknownChange())
-                .or(() -> !inquiries.isQuestion() && new ObjectionMatcher(sentence).mayObjectToHost()
-                        ? assumeObjection(questions)
+                .or(() -> isQuestion ? Optional.empty() : findHesitation(sentence))
+                .or(() -> SettingParser.findChange(inquiries.text(), sentence))
+                .or(() -> mayObject && guesser.mayMissThePoint() ? Optional.empty() : guesser.findSure(_ -> true))
+                .or(() -> !complaints.isComplaint()
+                        ? SettingParser.findMention(inquiries.text(), sentence)
                         : Optional.empty())
-                .or(questions::matchDiagnosis)
-                .or(() -> Optional.of(replies.advise(
-                                RefusalCode.NOT_UNDERSTOOD, "I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
-                        .filter(_ -> questions.isSmallTalk()))
-                .or(() -> guessIntent(text, questions, inquiries))
-                .orElse(parsed);
+                .or(() -> findHesitation(sentence))
+                .or(() -> isQuestion ? Optional.empty() : findInformalVote(sentence, replies))
+                .or(() -> findSmallTalk(sentence, replies))
+                .orElseGet(() -> {
+                    var objects = mayObject && new ObjectionMatcher(sentence).mayObjectToHost();
+                    var needsDiagnosis =
+                            (complaints.isComplaint() || complaints.isAboutState()) && !guesser.mayAskForMore();
+                    return needsDiagnosis && !objects
+                            ? sentence.inquire(Topic.STATE)
+                            : guesser.offerLikeliest(mayObject);
+                });
+    }
+
+    private static boolean isQuiet(CommandDefinition command) {
+        return command.meaning() instanceof CommandDefinition.Quiet;
+    }
+
+    private static Optional<ParsedCommand> findSmallTalk(Sentence sentence, FreeTextReplies replies) {
+        return sentence.text().matches("|thanks( \\S+)?|state (morning|afternoon|evening|night)")
+                ? Optional.of(replies.advise(
+                        RefusalCode.NOT_UNDERSTOOD, "I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
+                : Optional.empty();
     }
 
     /// A pasted error or alert needs the diagnosis, and a pasted password a warning.
@@ -151,43 +169,27 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// Reads words that begin like a plan, a vote or an order, and go on in another way.
     private Optional<ParsedCommand> interpretPartialCommand(
             CommandDefinition leadingCommand, String text, Sentence sentence, FreeTextReplies replies) {
-        var botRequests = new BotRequestMatcher(sentence, replies);
+        var guesser = new CommandGuesser(sentence, replies);
         if (leadingCommand.meaning() instanceof CommandDefinition.RunControl(var runAction)
                 && (runAction == ParsedCommand.RunAction.STOP || runAction == ParsedCommand.RunAction.ABORT)) {
             return findObjection(text, sentence)
-                    .or(botRequests::matchMuteRequest)
-                    .or(() -> findHesitation(sentence));
+                    .or(() -> guesser.findSure(FreeTextParser::isQuiet))
+                    .or(() -> findHesitation(sentence))
+                    .or(() -> guesser.findSure(CommandDefinition::isPlan));
         }
         if (leadingCommand.meaning() instanceof CommandDefinition.Ack) {
-            return findObjection(text, sentence).or(botRequests::matchAck);
+            return findObjection(text, sentence).or(() -> guesser.findSure(leadingCommand::equals));
         }
         if (leadingCommand.isDecision()) {
-            return Optional.empty();
+            return isQuiet(leadingCommand) && sentence.hasTerm("trouble|alarm")
+                    ? guesser.findSure(FreeTextParser::isQuiet)
+                    : Optional.empty();
         }
-        var planRequests = new PlanRequestMatcher(sentence, replies);
-        var isPreview = leadingCommand.meaning() instanceof CommandDefinition.Preview;
-        return botRequests
-                .matchDryRun()
-                .filter(_ -> !isPreview || planRequests.findMentionedPlan().isPresent())
-                .or(() -> planRequests.match().filter(_ -> sentence.clauses().size() == 1));
-    }
-
-    /// Admits that the words were not understood. A question still gets the answer for the situation.
-    private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions, InquiryMatcher inquiries) {
-        var mayMatter = questions.mayBeAboutCluster()
-                || (URGENCY_SIGNS.matcher(text).find()
-                        && grammar.correctTypos(text).isEmpty());
-        if (inquiries.isQuestion()
-                && grammar.correctTypos(text).isEmpty()
-                && known.hasOpenRun().getAsBoolean()) {
-            return Optional.of(inquiries.sentence().inquire(Topic.UNKNOWN));
+        var isDryRun = leadingCommand.meaning() instanceof CommandDefinition.Preview || sentence.hasTerm("dry|dryrun");
+        if (isDryRun) {
+            return guesser.findMentionedPlan().map(command -> replies.offerCommand("preview " + command));
         }
-        return assumeObjection(questions)
-                .or(() -> Optional.of(
-                        inquiries.replies().needsCluster()
-                                ? inquiries.replies().askForCluster(Grammar.NOT_UNDERSTOOD)
-                                : inquiries.sentence().inquire(Topic.UNKNOWN)))
-                .filter(_ -> mayMatter);
+        return sentence.clauses().size() == 1 ? guesser.findSure(CommandDefinition::isPlan) : Optional.empty();
     }
 
     /// The members that a message may name, and their cluster if the message tells.
@@ -197,17 +199,15 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         }
     }
 
+    /// Whoever speaks of a reboot and names no host may mean any.
     public NamedMembers findNamedMembers(String typed) {
-        var sentence = Sentence.of(sanitize(typed), known);
-        return new NamedMembers(sentence.cluster(), sentence.members());
-    }
-
-    /// While a plan is open, unknown words may object to it, and a diagnosis would answer with the very cure that they
-    /// object to.
-    private Optional<ParsedCommand> assumeObjection(QuestionMatcher questions) {
-        return !questions.mayBeCryForHelp() && known.hasOpenRun().getAsBoolean()
-                ? Optional.of(new ParsedCommand.Objection(questions.sentence().hostNames(), false))
-                : Optional.empty();
+        var text = sanitize(typed);
+        var sentence = Sentence.of(text, known);
+        var inquiries = new InquiryMatcher(text, sentence, new FreeTextReplies(grammar, known, sentence.cluster()));
+        var members = sentence.members().isEmpty() && inquiries.takesHostDown()
+                ? known.hosts().stream().map(host -> new Target(host.word())).toList()
+                : sentence.members();
+        return new NamedMembers(sentence.cluster(), members);
     }
 
     /// Returns the objection in words that nobody addressed to the bot, unless they are a command.
@@ -236,6 +236,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                                 .isEmpty();
             case ParsedCommand.ClusterQuestion(ChangesQuestion changes, _, _)
             when changes.keys().filter(keys -> keys.word().matches("[\\w-]+")).isPresent() -> false;
+            case ParsedCommand.ClusterQuestion(SettingQuestion setting, _, _) ->
+                FlagKind.of(setting.request().flag()).isPresent();
             case ParsedCommand.ClusterQuestion clusterQuestion ->
                 isIntendedCommand(parsed)
                         && clusterQuestion.member().stream()
@@ -248,7 +250,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
     private boolean isIntendedCommand(ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _, ParsedCommand.MemberNeeded _ -> false;
+            case ParsedCommand.NotUnderstood _,
+                    ParsedCommand.Objection _,
+                    ParsedCommand.MemberNeeded _,
+                    ParsedCommand.Unsure _ -> false;
             case ParsedCommand.Inquiry inquiry -> mayBeCluster(inquiry.cluster());
             case ParsedCommand.ClusterQuestion(ChangesQuestion changes, var cluster, _) ->
                 mayBeCluster(cluster) && changes.keys().stream().noneMatch(keys -> isFiller(keys.word()));
@@ -273,7 +278,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private boolean isValidArgument(ParsedCommand.QuestionKind kind, String word) {
         return kind == ParsedCommand.QuestionKind.HELP
-                ? !grammar.complete(word).isEmpty() && !isFiller(word)
+                ? word.equals(HelpText.ALL) || (!grammar.complete(word).isEmpty() && !isFiller(word))
                 : !Synonyms.contains(word)
                         && !isHost(word)
                         && known.findCluster(word).isEmpty();
@@ -326,13 +331,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var isPaste = PasswordMasker.wasMasked(text)
                 || (PastedErrorMatcher.containsError(text) && PastedErrorMatcher.isLongPaste(text));
         return !isPaste && new ObjectionMatcher(sentence).isFirm()
-                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames()))
                 : Optional.empty();
     }
 
     private Optional<ParsedCommand> findHesitation(Sentence sentence) {
         return new ObjectionMatcher(sentence).isHesitant() && known.hasOpenRun().getAsBoolean()
-                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames()))
                 : Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,11 +45,11 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
                 : answerWithPreface(_ -> firstLine + " Here is the state of the cluster.", diagnoseCommand(member));
     }
 
-    boolean needsCluster() {
+    private boolean needsCluster() {
         return cluster.isEmpty() && known.clusters().size() > 1;
     }
 
-    ParsedCommand askForCluster(String firstLine) {
+    private ParsedCommand askForCluster(String firstLine) {
         return ParsedCommand.NotUnderstood.of(
                         RefusalCode.AMBIGUOUS,
                         firstLine,
@@ -63,10 +64,10 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
 
     /// Offers the exact command, which the person still has to send.
     ParsedCommand offerCommand(String command) {
-        if (!(grammar.parse(appendClusterName(command)) instanceof ParsedCommand.PlanRequest)) {
-            return replyNoPlan(Optional.empty());
-        }
         var exact = appendClusterName(command);
+        if (grammar.parse(exact) instanceof ParsedCommand.NotUnderstood invalid) {
+            return invalid;
+        }
         var refusal = Refusal.hint(
                 RefusalCode.NOT_UNDERSTOOD,
                 "I have not started anything yet. I need the exact command.",
@@ -74,9 +75,33 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
         return new ParsedCommand.NotUnderstood(refusal, true, CommandButton.forCommands(List.of(exact)));
     }
 
-    /// Asks for the missing member, with a button for each that may be meant.
-    ParsedCommand askWhichMember(Verb verb) {
-        return new ParsedCommand.MemberNeeded(verb, cluster);
+    /// Asks for what a command lacks. Only a harmless one gets a button for each member that may be meant.
+    ParsedCommand askForRest(CommandDefinition command) {
+        var verb = BotCommand.parse(command.leadingWords()).verb();
+        if (Set.of(Verb.LOGS, Verb.RESTART_MEMBER, Verb.MOVE_LEADER).contains(verb)) {
+            return new ParsedCommand.MemberNeeded(verb, cluster);
+        }
+        if (Set.of(Verb.REPLACE_MEMBER, Verb.REMOVE_MEMBER, Verb.PROMOTE_MEMBER).contains(verb)) {
+            return askForMember(verb);
+        }
+        if (verb == Verb.ADD_MEMBER) {
+            return askForNewMember();
+        }
+        if (command.meaning().equals(new CommandDefinition.BotQuestion(ParsedCommand.QuestionKind.UPGRADE))) {
+            return advise(
+                    RefusalCode.NOT_UNDERSTOOD,
+                    "I do not install etcd, but I can check whether an upgrade will work. After you install the"
+                            + " new version, `restart members` rolls it out.",
+                    "Name the version, as in `check upgrade 3.6`.",
+                    "version");
+        }
+        var bare = answer(command.leadingWords());
+        return bare instanceof ParsedCommand.NotUnderstood
+                ? advise(
+                        RefusalCode.NOT_UNDERSTOOD,
+                        "I have a command for that: " + command.summary() + ".",
+                        "Say `" + command.phrase().usage() + "`, with your own values for the words in capitals.")
+                : bare;
     }
 
     /// Asks for the missing member of a plan that no slip of a finger should pick.
@@ -94,23 +119,6 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
                 "A new member needs a name and the address of its host.",
                 "Say `add member NAME at ADDRESS` with both filled in.",
                 "members");
-    }
-
-    ParsedCommand replyNoPlan(Optional<String> member) {
-        return replyUnsupported("None of my commands matches your message exactly. `help` lists them.", member);
-    }
-
-    /// Says what the bot does not do, and offers the diagnosis.
-    ParsedCommand replyUnsupported(String why, Optional<String> member) {
-        return advise(
-                RefusalCode.NOT_UNDERSTOOD,
-                why,
-                "Say `" + appendClusterName(diagnoseCommand(member)) + "` to see what is wrong and how to fix it.",
-                diagnoseCommand(member));
-    }
-
-    ParsedCommand answerRecover() {
-        return answer(MissingSourceQuestion.Kind.RECOVER.commandWords());
     }
 
     ParsedCommand answerRestore() {

@@ -14,7 +14,9 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.Questions;
+import dev.quorate.core.question.SettingQuestion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,11 +28,12 @@ import java.util.stream.Stream;
 /// The one grammar of every chat: built-in commands, questions and runbooks. Help, completion and suggestions are read
 /// from the same list, so what help shows is what is understood.
 public final class Grammar {
-    static final String FIRST_STEPS_HINT = "Say `diagnose` if something is wrong, or `help` for all commands.";
-    public static final String NOT_UNDERSTOOD = "I did not understand that.";
-    private static final String HELP_HINT = "Say `help` for all commands.";
+    static final String FIRST_STEPS_HINT = "Say `diagnose` if something is wrong, or `help` for more commands.";
+    private static final String NOT_UNDERSTOOD = "I did not understand that.";
+    static final String HELP_HINT = "Say `help all` for all commands.";
 
     private final List<CommandDefinition> commands = new ArrayList<>();
+    private final CommandRanker ranker;
 
     public Grammar(List<Runbook> runbooks) {
         runbooks.forEach(runbook -> commands.add(new CommandDefinition(
@@ -39,6 +42,16 @@ public final class Grammar {
                 .forEach(question -> commands.add(new CommandDefinition(
                         question.phrase(), question.summary(), new CommandDefinition.ClusterQuestion(question))));
         commands.addAll(BuiltInCommands.ALL);
+        ranker = new CommandRanker(listWithVariants());
+    }
+
+    private List<CommandDefinition> listWithVariants() {
+        return Stream.concat(commands.stream(), BuiltInCommands.VARIANTS.stream())
+                .toList();
+    }
+
+    CommandRanker ranker() {
+        return ranker;
     }
 
     /// Parses a line. Never throws, whatever the input.
@@ -69,6 +82,9 @@ public final class Grammar {
             var split = KeysParser.splitChanges(line);
             var rest = split.map(found -> CommandWords.of(found.line())).orElse(words);
             return ChangesParser.parse(split.map(KeysParser.Split::keys), rest.dropFirst(1));
+        }
+        if (named.get().meaning() instanceof CommandDefinition.ClusterQuestion(SettingQuestion _)) {
+            return SettingParser.parse(line).orElseGet(() -> rejectExtraWords(named.get()));
         }
         if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
             return parseRestore(named.get(), words);
@@ -176,22 +192,29 @@ public final class Grammar {
                 && words.words().subList(0, parts.size()).stream().allMatch(Address::isValid);
     }
 
-    /// Returns the help text: one line for each command, or only for those that begin with `word`.
+    /// Returns one line for each command that begins with `word`, or for `all`.
     public String help(String word) {
-        var asked = word.toLowerCase(Locale.ROOT);
-        var isWhole =
-                commands.stream().anyMatch(command -> command.leadingWords().equals(asked));
-        var shown = commands.stream()
-                .filter(command -> isWhole
-                        ? command.leadingWords().equals(asked)
-                        : command.leadingWords().startsWith(asked))
-                .toList();
-        return shown.isEmpty()
-                ? "There is no command `" + asked + "`. "
-                        + TypoMatcher.findCommand(List.of(asked.split(" ", -1)), commands)
-                                .map(Grammar::didYouMean)
-                                .orElse(HELP_HINT)
-                : HelpText.of(shown, asked.isEmpty());
+        return new HelpText(commands).on(word.toLowerCase(Locale.ROOT));
+    }
+
+    /// Returns a command, whole or only its leading words, as a line with its summary.
+    public String describe(String command) {
+        var isIncomplete = parse(command) instanceof ParsedCommand.NotUnderstood;
+        return listWithVariants().stream()
+                .filter(one -> (command + " ").startsWith(one.leadingWords() + " "))
+                .max(Comparator.comparingInt(one -> one.leadingWords().length()))
+                .map(one -> "`" + (isIncomplete ? one.phrase().usage() : command) + "`: " + one.summary())
+                .orElse("`" + command + "`");
+    }
+
+    /// Returns the command that previews this request.
+    public Optional<String> findPreview(Ask ask) {
+        var withoutReason = new Ask(ask.runbook(), ask.cluster(), ask.slots(), Optional.empty(), ask.asker());
+        return commands.stream()
+                .filter(command -> command.meaning() instanceof CommandDefinition.PlanRequest(var runbook)
+                        && runbook.name().equals(ask.runbook()))
+                .map(command -> "preview " + withoutReason.words(command.phrase()))
+                .findFirst();
     }
 
     /// Returns the commands that begin with the typed text.
@@ -387,7 +410,7 @@ public final class Grammar {
     private static Ask.Argument toArgument(Phrase.Kind kind, String word) {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
-            case NAME, SNAPSHOT, KEYS -> new Ask.ForName(word);
+            case NAME, SNAPSHOT, KEYS, VALUE -> new Ask.ForName(word);
             case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP, PERIOD ->
                 new Ask.ForMember(new Target(word));
         };
@@ -457,7 +480,7 @@ public final class Grammar {
                 .withCommandFlag(false);
     }
 
-    private static String didYouMean(CommandDefinition command) {
+    static String didYouMean(CommandDefinition command) {
         return "Did you mean `" + command.phrase().usage() + "`?";
     }
 

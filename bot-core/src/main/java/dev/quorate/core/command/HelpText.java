@@ -3,38 +3,67 @@ package dev.quorate.core.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Commands as lines of help, under a heading for each kind.
-final class HelpText {
-    static final List<String> SECTIONS = List.of(
-            CommandDefinition.QUESTIONS_HEADING, CommandDefinition.PLANS_HEADING, CommandDefinition.DECISIONS_HEADING);
+/// The answers to `help all` and `help COMMAND`.
+record HelpText(List<CommandDefinition> commands) {
+    static final String ALL = "all";
 
-    /// The whole list must fit one message of Discord, so the longer commands push their summaries aside.
-    private static final int MAX_COLUMN_WIDTH = 12;
-
-    private HelpText() {}
-
-    static String of(List<CommandDefinition> shown, boolean withHeadings) {
+    /// `asked` is in lower case.
+    String on(String asked) {
+        if (asked.equals(ALL)) {
+            return listBySubject();
+        }
+        var isWhole =
+                commands.stream().anyMatch(command -> command.leadingWords().equals(asked));
+        var shown = Stream.concat(
+                        commands.stream()
+                                .filter(command -> isWhole
+                                        ? command.leadingWords().equals(asked)
+                                        : command.leadingWords().startsWith(asked)),
+                        BuiltInCommands.VARIANTS.stream()
+                                .filter(variant -> variant.verb().equals(asked)))
+                .toList();
+        if (shown.isEmpty()) {
+            return "There is no command `" + asked + "`. "
+                    + TypoMatcher.findCommand(List.of(asked.split(" ", -1)), commands)
+                            .map(Grammar::didYouMean)
+                            .orElse(Grammar.HELP_HINT);
+        }
         var width = shown.stream()
                 .mapToInt(command -> command.phrase().usage().length())
                 .max()
-                .orElse(1);
-        var layout = "%-" + (withHeadings ? Math.min(width, MAX_COLUMN_WIDTH) : width) + "s  %s";
+                .orElseThrow();
+        return addLegend(shown.stream().map(command -> toLine(command, width)).toList(), shown);
+    }
+
+    /// The list must fit one message of Discord, so its summaries are not lined up.
+    private String listBySubject() {
+        var bySubject = commands.stream().collect(Collectors.groupingBy(CommandDefinition::helpHeading));
         var lines = new ArrayList<String>();
-        for (var kind : SECTIONS) {
-            if (withHeadings) {
-                lines.add(kind + ":");
+        for (var subject : CommandExamples.listSubjects()) {
+            var own = bySubject.get(subject);
+            if (own != null) {
+                lines.add(subject + ":");
+                own.forEach(command -> lines.add(toLine(command, 1)));
+                lines.add("");
             }
-            shown.stream()
-                    .filter(command -> command.helpHeading().equals(kind))
-                    .map(command ->
-                            String.format(Locale.ROOT, layout, command.phrase().usage(), command.summary()))
-                    .forEach(lines::add);
         }
-        if (shown.stream().anyMatch(CommandDefinition::namesMember)) {
+        return addLegend(lines, commands);
+    }
+
+    private static String toLine(CommandDefinition command, int width) {
+        return String.format(
+                Locale.ROOT, "%-" + width + "s  %s", command.phrase().usage(), command.summary());
+    }
+
+    private static String addLegend(List<String> list, List<CommandDefinition> shown) {
+        var lines = new ArrayList<>(list);
+        if (shown.stream().anyMatch(command -> command.phrase().usage().matches(".*\\bX\\b.*"))) {
             lines.add("X is an IP address, a host name, a member's name or its hex id.");
         }
-        if (shown.stream().anyMatch(command -> command.meaning() instanceof CommandDefinition.PlanRequest)) {
+        if (shown.stream().anyMatch(CommandDefinition::isPlan)) {
             lines.add("Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
                     + " why.");
         }

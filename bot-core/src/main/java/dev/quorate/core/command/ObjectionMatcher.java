@@ -70,11 +70,7 @@ record ObjectionMatcher(Sentence sentence) {
 
     /// Whether the words would be an objection if a plan were open. `wait, is etcd ok?` is a question.
     boolean isHesitant() {
-        return hasHesitation() && !isQuestion();
-    }
-
-    boolean hasHesitation() {
-        return sentence.matchesTyped(HESITANT_OBJECTION);
+        return sentence.matchesTyped(HESITANT_OBJECTION) && !isQuestion();
     }
 
     /// Whether the words say no about a host: `node2 is not yours`.

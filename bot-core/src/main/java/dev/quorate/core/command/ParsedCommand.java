@@ -50,7 +50,8 @@ public sealed interface ParsedCommand {
             List<Target> members,
             Optional<String> plan,
             List<Integer> steps,
-            Optional<ErrorPaste> paste)
+            Optional<ErrorPaste> paste,
+            Guess guess)
             implements ParsedCommand {
         Inquiry(
                 Topic topic,
@@ -58,12 +59,44 @@ public sealed interface ParsedCommand {
                 List<Target> members,
                 Optional<String> plan,
                 List<Integer> steps) {
-            this(topic, cluster, members, plan, steps, Optional.empty());
+            this(topic, cluster, members, plan, steps, Optional.empty(), Guess.NONE);
         }
 
         public Inquiry {
             members = List.copyOf(members);
             steps = List.copyOf(steps);
+        }
+
+        public boolean isAboutRestore() {
+            return topic == Topic.RESTORE || guess.mentionsRestore();
+        }
+
+        Inquiry withGuess(Guess other) {
+            return new Inquiry(topic, cluster, members, plan, steps, paste, other);
+        }
+    }
+
+    /// What else the words of an [Inquiry] suggest.
+    ///
+    /// - `mentionedPlan`: the command of a plan that they speak of
+    /// - `alternatives`: the next likeliest questions
+    record Guess(Optional<String> mentionedPlan, boolean mentionsRestore, List<String> alternatives) {
+        static final Guess NONE = new Guess(Optional.empty(), false, List.of());
+
+        public Guess {
+            alternatives = List.copyOf(alternatives);
+        }
+    }
+
+    /// Words that fit no command clearly.
+    ///
+    /// - `candidates`: the likeliest commands, the best first. An incomplete one has only its leading words
+    /// - `mayObject`: whether the words could be meant against an open plan
+    record Unsure(Optional<ClusterName> cluster, List<Target> members, List<String> candidates, boolean mayObject)
+            implements ParsedCommand {
+        public Unsure {
+            members = List.copyOf(members);
+            candidates = List.copyOf(candidates);
         }
     }
 
@@ -118,8 +151,7 @@ public sealed interface ParsedCommand {
     /// Informal words against a change. They are no vote and no order; the answer names the command that would be one.
     ///
     /// - `hosts`: all names of the hosts that they mention, in lower case; empty if any host may be meant
-    /// - `understood`: false for unknown words while a plan is open, which may be an objection too
-    record Objection(Set<String> hosts, boolean understood) implements ParsedCommand {
+    record Objection(Set<String> hosts) implements ParsedCommand {
         public Objection {
             hosts = Set.copyOf(hosts);
         }

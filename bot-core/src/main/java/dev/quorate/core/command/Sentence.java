@@ -7,9 +7,9 @@ import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,25 +18,27 @@ import java.util.stream.Stream;
 /// `Pls repalce the node 10.0.1.2, its disk is dead` becomes `replace member @0` and `disk is trouble`.
 ///
 /// - `typed`: the clauses in the words that were typed, without politeness and with `@` for a host
+/// - `words`: the first words as typed, by clause, without articles and with `@0` for a host
 /// - `hosts`: in the order of their first mention; `@0` is the first
-record Sentence(List<String> clauses, List<String> typed, List<HostMention> hosts, Optional<ClusterName> cluster) {
+record Sentence(
+        List<String> clauses,
+        List<String> typed,
+        List<List<String>> words,
+        List<HostMention> hosts,
+        Optional<ClusterName> cluster) {
     /// The start of a typed clause, up to where the verb of an order or a request stands.
     static final String IMPERATIVE_START =
             "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
 
+    private static final int MAX_RANKED_CHARACTERS = 500;
     private static final int MAX_HOSTS = 50;
     private static final int MAX_MEMBERS = 9;
     private static final String PUNCTUATION = "[,;!?\\n()\u2026]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s";
-    private static final Pattern CLAUSE_END =
-            Pattern.compile(PUNCTUATION + "|\\s(?:because|so|and|but|its|it is)\\s|\\s(?=since\\s)");
+    private static final Pattern CLAUSE_END = Pattern.compile(PUNCTUATION + "|\\s(?:because|so|and|but|its|it is)\\s");
     private static final Pattern TYPED_CLAUSE_END =
             Pattern.compile(PUNCTUATION + "|:\\s|\\.\\.|\\s(?:because|so|but)\\s");
     private static final Pattern POLITE_WORDS =
             Pattern.compile("please|pls|plz|kindly|quorate|bot|hey|hi|guys|oh|just|really|ever|now|yet");
-
-    /// When something happened is not what a question is about: `is etcd ok after the backup`.
-    private static final Pattern TIME_CLAUSE =
-            Pattern.compile("(?<!\\S)(?:after|since|before|during|while|despite)(?: (?!what|who|how|when)\\S++){0,20}");
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}._:-]*[\\p{L}\\p{N}])?");
     private static final Pattern NUMBERED_HOST =
@@ -47,37 +49,10 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     private static final Pattern HOST_LIKE_WORD = Pattern.compile(
             "\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+|[0-9a-f]{12,16}|[a-z]{2}[a-z._-]*\\d[\\w.-]*");
 
-    /// Expressions of several words, and the one word for each.
-    private static final List<Map.Entry<Pattern, String>> PHRASE_SYNONYMS = Stream.of(
-                    "\\b(back) (up)\\b|\\bback-up\\b=backup",
-                    "\\b(take|kick|throw) out\\b|\\bget rid of\\b=remove",
-                    "\\b(shut ?down|power (off|cycle))\\b=reboot",
-                    "\\bswap out\\b|\\b(wipe|remove) and (re-?add|re-?join)\\b=replace",
-                    "\\b((spin|set|bring) up |get |build )?a replacement (for|of)\\b=replace",
-                    "\\b(needs|has|must)( to)?( be)? (replaced|replacing|rebuilt|rebuilding|a replacement)\\b=need"
-                            + " replace",
-                    "\\b(for|with|by) a (new|fresh|clean) (one|member|node)(?! ?\\w)|\\bfrom scratch\\b=please",
-                    "\\bbring back\\b|\\bbring(?=( \\S++){1,3} back\\b)=recover",
-                    "\\broll ?(\\S++ ){0,2}back to\\b=restore to",
-                    "\\b(deleted|removed|dropped|erased|purged|nuked|overwrote)(?=( \\S++){0,4} "
-                            + "(keys?|data|everything|namespaces?|secrets|prefix)\\b)=trouble",
-                    "\\b(keys?|data|everything|namespaces?|secrets) (was|were|got|ha(s|ve) been) "
-                            + "(deleted|removed|dropped|erased|purged|overwritten)\\b=db trouble",
-                    "\\btake a look\\b=check",
-                    "\\bsign(s|ed)?[ -]?off\\b|\\bgreen[ -]?light\\b=approve",
-                    "\\bhand over\\b=transfer",
-                    "\\bhow full\\b=size",
-                    "\\bon[ -]call\\b=oncall",
-                    "\\bcontrol[ -]plane\\b=kubernetes",
-                    "\\bgoing on\\b=happening",
-                    "\\bread[ -]only\\b|\\b(no|out of) (space|memory)\\b|\\btoo (big|large|high)\\b=trouble",
-                    "\\bout of (the )?(cluster|etcd)\\b=from etcd",
-                    "\\bforce[ -](a )?new[ -]cluster\\b=recover",
-                    "\\bgood (morning|afternoon|evening|night)\\b=hello",
-                    "\\bgo ahead and\\b|\\bfor good\\b|\\bfor me\\b=please")
-            .map(rule -> rule.split("=(?!.*=)", 2))
-            .map(rule -> Map.entry(Pattern.compile(rule[0]), rule[1]))
-            .toList();
+    /// Faults that take several words to name.
+    private static final Pattern TROUBLE_PHRASES =
+            Pattern.compile("\\b(?:read[ -]only|(?:no|out of) (?:space|memory)|too (?:big|large|high)|i"
+                    + " deleted|(?:deleted|erased|nuked|overwrote)(?= (?:\\S++ ){0,4}(?:data|everything)))\\b");
 
     /// A host in the text.
     ///
@@ -91,6 +66,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
 
     static Sentence of(String text, KnownNames all) {
         var plain = text.toLowerCase(Locale.ROOT)
+                .replaceAll("\\bwe['\u2019]re\\b", "we are")
                 .replaceAll("(?<=\\d)['\u2019]s\\b", "")
                 .replaceAll("(?<=\\p{L})['\u2018\u2019\u02bc`\u00b4](?=\\p{L})", "");
         var named = splitWords(plain)
@@ -107,13 +83,29 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
                 .map(clause -> normalizeTyped(clause, known))
                 .filter(clause -> !clause.isEmpty())
                 .toList();
-        for (var expression : PHRASE_SYNONYMS) {
-            plain = expression.getKey().matcher(plain).replaceAll(expression.getValue());
-        }
         var hosts = new ArrayList<HostMention>();
+        var clauses = toClauses(
+                TROUBLE_PHRASES.matcher(plain).replaceAll("trouble"),
+                known,
+                hosts,
+                word -> Synonyms.findTerm(word).orElse(word));
+        var ranked = toClauses(
+                plain.substring(0, Math.min(plain.length(), MAX_RANKED_CHARACTERS)),
+                known,
+                hosts,
+                word -> Synonyms.isArticle(word) ? Synonyms.FILLER_TERM : word);
+        var words =
+                ranked.stream().map(clause -> List.of(clause.split(" ", -1))).toList();
+        return new Sentence(clauses, typed, words, hosts, cluster.or(() -> clusterOf(hosts)));
+    }
+
+    private static List<String> toClauses(
+            String text, KnownNames known, List<HostMention> hosts, UnaryOperator<String> toTerm) {
         var clauses = new ArrayList<String>();
-        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> addClause(toTerms(clause, known, hosts), clauses));
-        return new Sentence(clauses, typed, hosts, cluster.or(() -> clusterOf(hosts)));
+        CLAUSE_END
+                .splitAsStream(text)
+                .forEachOrdered(clause -> addClause(toTerms(clause, known, hosts, toTerm), clauses));
+        return clauses;
     }
 
     private static String normalizeTyped(String clause, KnownNames known) {
@@ -149,28 +141,30 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
         return names.stream().findFirst().filter(_ -> names.size() == 1);
     }
 
-    private static String toTerms(String clause, KnownNames known, List<HostMention> hosts) {
+    private static String toTerms(
+            String clause, KnownNames known, List<HostMention> hosts, UnaryOperator<String> toTerm) {
         var terms = new ArrayList<String>();
         splitWords(clause).forEachOrdered(word -> {
             if (known.isClusterName(word) && !Synonyms.contains(word)) {
-                terms.add("etcd");
+                terms.add(toTerm.apply("cluster"));
             } else {
                 findMention(word, known)
                         .filter(_ -> hosts.size() < MAX_HOSTS)
                         .ifPresentOrElse(
-                                host -> terms.add("@" + indexOrAdd(host, hosts)), () -> terms.addAll(toTerms(word)));
+                                host -> terms.add("@" + indexOrAdd(host, hosts)),
+                                () -> splitCompound(word).map(toTerm).forEach(terms::add));
             }
         });
         terms.removeIf(Synonyms.FILLER_TERM::equals);
         return String.join(" ", terms);
     }
 
-    private static List<String> toTerms(String word) {
-        return VERSION.matcher(word).matches()
-                ? List.of(word)
-                : Stream.of(word.split("[._:-]+", 0))
-                        .map(part -> Synonyms.findTerm(part).orElse(part))
-                        .toList();
+    private static Stream<String> splitCompound(String word) {
+        return isVersion(word) ? Stream.of(word) : Stream.of(word.split("[._:-]+", 0));
+    }
+
+    static boolean isVersion(String word) {
+        return VERSION.matcher(word).matches();
     }
 
     private static int indexOrAdd(HostMention host, List<HostMention> hosts) {
@@ -229,15 +223,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
 
     /// Returns each clause as a sentence of its own.
     Stream<Sentence> splitClauses() {
-        return clauses.stream().map(clause -> new Sentence(List.of(clause), typed, hosts, cluster));
-    }
-
-    /// Returns the sentence without what it only mentions as a circumstance.
-    Sentence dropTimeClauses() {
-        var rest = clauses.stream()
-                .map(clause -> TIME_CLAUSE.matcher(clause).replaceAll("").strip())
-                .filter(clause -> !clause.isEmpty());
-        return new Sentence(rest.toList(), typed, hosts, cluster);
+        return clauses.stream().map(clause -> new Sentence(List.of(clause), typed, words, hosts, cluster));
     }
 
     /// Returns all names of the mentioned hosts. Returns none if a name is unknown, since it may stand for any host.
@@ -258,15 +244,6 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
         return named.stream().findFirst().filter(_ -> named.size() == 1).map(HostMention::word);
     }
 
-    /// Like `onlyKnownHost`, but a word that only looks like a host also counts.
-    Optional<String> onlyHost() {
-        return onlyKnownHost()
-                .or(() -> hosts.stream()
-                        .findFirst()
-                        .filter(_ -> hosts.size() == 1)
-                        .map(HostMention::word));
-    }
-
     /// The words that name a host, or look as if they did. Only an observation knows the hosts' own names. A word
     /// like a plan's id is none.
     List<Target> members() {
@@ -278,13 +255,19 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     }
 
     /// Returns the question about this topic, with the cluster and the members that are named.
-    ParsedCommand inquire(Topic topic) {
+    ParsedCommand.Inquiry inquire(Topic topic) {
         return new ParsedCommand.Inquiry(topic, cluster, members(), Optional.empty(), List.of());
     }
 
     /// Returns the question about the state of the cluster that a pasted error stands for.
     ParsedCommand inquire(ErrorPaste paste) {
         return new ParsedCommand.Inquiry(
-                Topic.STATE, cluster, members(), Optional.empty(), List.of(), Optional.of(paste));
+                Topic.STATE,
+                cluster,
+                members(),
+                Optional.empty(),
+                List.of(),
+                Optional.of(paste),
+                ParsedCommand.Guess.NONE);
     }
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The words that people use, each with the term that it stands for. The rules of [PlanRequestMatcher] and
-/// [QuestionMatcher] know only the terms, so a new synonym is one word here.
+/// The words that people use, each with the term that it stands for. An example of a command that has the term fits
+/// all of them, so a new synonym is one word here.
 final class Synonyms {
     /// The term of words that add nothing: politeness, articles, haste.
     static final String FILLER_TERM = "-";
@@ -49,7 +49,7 @@ final class Synonyms {
         reboot: shutdown poweroff powercycle kill
         recover: recovery revive resurrect
         restore: restoring
-        take: make create save run trigger perform
+        take: grab make create save run trigger perform
         defrag: defragment defragmentation shrink
         compact: compaction
         disarm: clear reset silence
@@ -60,7 +60,8 @@ final class Synonyms {
         chown:
         fix: repair heal solve resolve diagnose diagnosis diagnostics investigate debug troubleshoot analyze check
         did: done ran asked touched
-        happened: happen happens happening
+        happen: happens happening
+        happened:
         etcd: etcd3 cluster
         clusters:
         kubernetes: pods k8s k3s kube kubectl kubeadm kubelet apiserver api patroni dcs controlplane production
@@ -72,13 +73,15 @@ final class Synonyms {
         snapshots: backups
         logs: log tail journal journalctl logfile syslog
         history: audit
-        plans: plan runs pending waiting progress approvals
+        plans: plan
         approved:
-        approve: approver approvers approves approval authorize oncall
+        approve: approver approvers approves approval approvals authorize signoff
+        quiet: mute snooze shush hush suppress
+        notification: notifications pings reminders pages
         permissions: permission rights role
         owner: ownership
         url: urls
-        version: versions release
+        version: versions
         size: big large usage quota mb gb
         db: database data storage
         disk: volume filesystem
@@ -93,11 +96,11 @@ final class Synonyms {
         trouble: down dead died dies die dying broken broke break kaput gone lost lose losing missing offline
         trouble: fail fails failed failing failure crash crashed crashes crashing crashloop crashloopbackoff panic
         trouble: slow latency lag lagging behind timeout timeouts timing timed hang hangs hanging stuck frozen
-        trouble: full nospace exceeded expired expire expires expiring corrupt corrupted corruption wiped
+        trouble: full nospace exceeded expired corrupt corrupted corruption wiped
         trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
         trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
         trouble: screwed borked unresponsive mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
-        trouble: fell fallen falling sluggish forever ages
+        trouble: pending fell fallen falling sluggish forever ages
         trouble: hosed toast fried wedged flaky funny odd unhappy worry worried vanished disappeared
         trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
         """;
@@ -115,17 +118,74 @@ final class Synonyms {
             "feel", "felt", "where", "while", "load", "contact", "header", "reader", "stage", "star");
 
     /// Words that stand for no term, and yet bring no new subject into a sentence.
-    private static final Set<String> NEUTRAL_WORDS =
-            Set.of(("about after anything as back before brain come during even go going high if info know left long"
-                + " low many matter minutes more much next night off only or out over since something sure than them"
-                + " they three time too two where while yet")
-                    .split(" ", -1));
+    private static final Set<String> NEUTRAL_WORDS = Set.of("""
+        about after and anything as back before but come during even exactly first go going high if info know left
+        else he her him his moment once roughly she their thing things until well yo
+        long low many matter minutes more much next night off only or out over rn since so something sure than them
+        they three time too two where while yet
+        """.split("\\s", 0));
+
+    /// The terms of words that occur in any sentence.
+    private static final Set<String> MINOR_TERMS = Set.of(
+            FILLER_TERM,
+            "thanks",
+            "i",
+            "is",
+            "do",
+            "can",
+            "need",
+            "not",
+            "what",
+            "who",
+            "how",
+            "when",
+            "on",
+            "to",
+            "with",
+            "all",
+            "etcd");
 
     private Synonyms() {}
 
     /// Whether a term of a [Sentence] is one that the bot can place: of the table, neutral, a number or a host.
     static boolean isKnownTerm(String term) {
         return contains(term) || NEUTRAL_WORDS.contains(term) || term.matches("@?\\d+");
+    }
+
+    /// Whether the word says little about which command is meant.
+    static boolean isMinor(String word) {
+        return NEUTRAL_WORDS.contains(word)
+                || MINOR_TERMS.contains(TERM_BY_WORD.getOrDefault(word, ""))
+                || word.equals("@")
+                || word.equals("did")
+                || Character.isDigit(word.charAt(0));
+    }
+
+    static boolean isArticle(String word) {
+        return Set.of("a", "an", "the", "our").contains(word);
+    }
+
+    static boolean beginsQuestion(String word) {
+        return Set.of("what", "who", "how", "why", "when", "where", "is", "do", "did", "can", "should")
+                .contains(TERM_BY_WORD.getOrDefault(word, word));
+    }
+
+    static boolean isTerm(String word, String term) {
+        return term.equals(TERM_BY_WORD.get(word));
+    }
+
+    /// One member and several have different commands, so they stay different words.
+    static String toSingular(String word) {
+        var isPlural = word.length() > 3 && word.endsWith("s") && !word.endsWith("ss") && !isMinor(word);
+        return isPlural && !isTerm(word, "members") && !isTerm(word, "clusters")
+                ? word.substring(0, word.length() - 1)
+                : word;
+    }
+
+    /// Returns the verbs that a word such as `replacing` or `removal` may come from.
+    static List<String> listStems(String word) {
+        var stem = word.replaceFirst("(?<=...)(?:ed|ing|ment|al)$", "");
+        return List.of(stem, stem + "e", stem.replaceFirst("(.)\\1$", "$1"));
     }
 
     /// Whether the word, in lower case, is in the table as it stands.

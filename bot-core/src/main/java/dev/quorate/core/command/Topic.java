@@ -1,37 +1,55 @@
 package dev.quorate.core.command;
 
-/// What a question in somebody's own words is about. The situation chooses the answer: the open plan, the diagnosis,
-/// or the last incident. The topic only decides which part of it comes first, so a wrong guess costs little.
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What `explain` is asked about. The situation chooses the source of the answer: the open plan, the advised repair,
+/// or the last incident.
 public enum Topic {
-    /// How the cluster is now. Every complaint is about that.
-    STATE,
-    /// Whether the members vote and hold the same data.
-    MEMBERS,
-    /// The disk and the memory of hosts.
-    RESOURCES,
-    /// Why it happened, when, and for how long.
-    CAUSE,
-    /// Who has done what.
-    HISTORY,
-    /// A request for a summary.
-    OVERVIEW,
-    /// A question that was not understood.
-    UNKNOWN,
-    /// A plan as a whole, as `explain` asks.
-    PLAN,
-    /// A restore, which need not be the plan that is open or advised.
-    RESTORE,
-    STEPS,
-    CLIENTS,
-    DATA,
-    RISK,
-    UNDO,
-    OLD_DATA,
-    DURATION,
-    APPROVAL;
+    /// The whole diagnosis, which every complaint gets.
+    STATE("diagnosis", "what is wrong, with the evidence"),
+    URGENCY("state", "whether etcd works, and whether a repair can wait"),
+    RESOURCES("resources", "the disk and the memory of the hosts"),
+    CAUSE("cause", "why it broke, and when"),
+    HISTORY("actions", "who has done what"),
+    PLAN("", "a plan or an incident in short"),
+    STEPS("steps", "what the plan does, in order"),
+    HOSTS("hosts", "which hosts the plan changes"),
+    CLIENTS("clients", "what PostgreSQL, Kubernetes and other clients notice"),
+    DATA("data", "whether data is lost, and what is saved first"),
+    RISK("risk", "the worst that can happen"),
+    UNDO("undo", "what can be rolled back"),
+    OLD_DATA("leftovers", "the old data, and what is left to do"),
+    DURATION("time", "how long it takes"),
+    APPROVAL("approval", "who can approve the plan, how, and until when"),
+    COMMANDS("commands", "how to run the plan by hand"),
+    /// A restore need not be the plan that is open or advised.
+    RESTORE("restore", "what a restore would cost"),
+    ALL("all", "the whole explanation");
+
+    private final String word;
+    private final String summary;
+
+    Topic(String word, String summary) {
+        this.word = word;
+        this.summary = summary;
+    }
+
+    static Optional<Topic> find(String word) {
+        return Stream.of(values()).filter(topic -> topic.word.equals(word)).findFirst();
+    }
+
+    /// Such as `explain risk`.
+    public String command() {
+        return ("explain " + word).strip();
+    }
+
+    String summary() {
+        return summary;
+    }
 
     /// Whether an open plan answers it.
     public boolean isAnsweredByPlan() {
-        return this != STATE && this != MEMBERS && this != RESOURCES && this != CAUSE;
+        return this != STATE && this != URGENCY && this != RESOURCES && this != CAUSE;
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.core.intake.BotQuestionHandler;
 import dev.quorate.core.intake.ClusterQuestionHandler;
 import dev.quorate.core.intake.CommandDispatcher;
 import dev.quorate.core.intake.CommandGuide;
+import dev.quorate.core.intake.CommandOffers;
 import dev.quorate.core.intake.DirectMessageFilter;
 import dev.quorate.core.intake.DuplicateClusterGuard;
 import dev.quorate.core.intake.HintHandler;
@@ -192,13 +193,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new PostmortemHandler(rooms, pastIncidents, notifier));
         var clusterQuestions = new ClusterQuestionHandler(
                 planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, () -> snapshots, clock);
+        var hints = new HintHandler(planning, rooms, recorder, clusterQuestions, clock);
         dispatch = new CommandDispatcher(
                 new CommandGuide(
                         grammar,
                         rooms,
                         recorder,
                         notifier,
-                        new HintHandler(planning, rooms, recorder, clusterQuestions, clock)),
+                        hints,
+                        new CommandOffers(grammar, rooms, recorder, notifier, pastIncidents, hints, clock)),
                 notifier,
                 new DirectMessageFilter(rooms, people),
                 approvers,

@@ -41,7 +41,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
                 grammar.complete(typed).stream().map(CompletionItem::of).toList();
             case VERSION -> filterByTyped(knownVersions(), typed);
             case TIME -> filterByTyped(Stream.of("30m", "2h", "8h", "off").map(CompletionItem::of), typed);
-            case NAME, REASON, STEP, PERIOD, KEYS -> List.of();
+            case NAME, REASON, STEP, PERIOD, KEYS, VALUE -> List.of();
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.approval.AccountStatus;
+import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Repairs;
@@ -23,6 +25,7 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.watch.Watch;
@@ -57,13 +60,41 @@ public record BotQuestionHandler(
 
             case POSTMORTEM -> postmortems.answer(incoming, question);
             case HISTORY -> answerHistory(incoming, question);
-            case APPROVERS -> {
-                var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
-                notifier.answerAsker(incoming, ApproversText.of(policy, rooms.clusters(incoming), everybody));
-            }
+            case APPROVERS -> notifier.answerAsker(incoming, describeApprovers(incoming));
             case PAGE -> page.answer(incoming);
             case UPGRADE -> answerUpgrade(incoming, question);
         }
+    }
+
+    /// While plans wait, the question is about them, and not about the rules.
+    private String describeApprovers(IncomingMessage incoming) {
+        var waiting = runsOfClusters(rooms.queuesFor(incoming), recorder.openRuns()).stream()
+                .filter(run -> run.state() == RunState.WAITING)
+                .map(run -> "Plan " + run.digest().brief() + ", \"" + run.plan().title() + "\": "
+                        + describeApprovers(incoming, run))
+                .collect(Collectors.joining("\n"));
+        var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
+        return waiting.isEmpty() ? ApproversText.of(policy, rooms.clusters(incoming), everybody) : waiting;
+    }
+
+    String describeApprovers(IncomingMessage incoming, RunProgress run) {
+        var names = people.all().stream()
+                .filter(person -> canApprove(person, run))
+                .map(Person::name)
+                .sorted()
+                .toList();
+        return ApproversText.of(
+                run.request(),
+                run.votes(),
+                people.findByAccount(incoming.account()).map(_ -> names));
+    }
+
+    private boolean canApprove(Person person, RunProgress run) {
+        return run.votes().stream().noneMatch(vote -> vote.person().equals(person.name()))
+                && people.accounts(person.name()).stream()
+                        .anyMatch(account -> ApprovalEligibility.explainLapsedVote(
+                                        run.request(), person.name(), account.toString(), AccountStatus.of(person))
+                                .isEmpty());
     }
 
     private void tellRoom(IncomingMessage incoming, String text, List<Instant> times) {

@@ -26,6 +26,7 @@ import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
+import dev.quorate.core.question.SettingQuestion;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
@@ -159,7 +160,8 @@ public record ClusterQuestionHandler(
     private List<CommandButton> buttonsPerCluster(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) {
         var words = command.question().phrase().head()
                 + command.member().map(member -> " " + member).orElse("")
-                + (command.question() instanceof ChangesQuestion changes ? " " + changes.arguments() : "");
+                + (command.question() instanceof ChangesQuestion changes ? " " + changes.arguments() : "")
+                + (command.question() instanceof SettingQuestion setting ? " " + setting.arguments() : "");
         return rooms.buttonsPerCluster(incoming, words.strip());
     }
 }

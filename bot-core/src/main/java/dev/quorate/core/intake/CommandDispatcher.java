@@ -93,6 +93,7 @@ public record CommandDispatcher(
                     ParsedCommand.ClusterQuestion _,
                     ParsedCommand.Inquiry _,
                     ParsedCommand.MemberNeeded _,
+                    ParsedCommand.Unsure _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Ack _,
@@ -114,12 +115,12 @@ public record CommandDispatcher(
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
             case ParsedCommand.MemberNeeded needed -> guide.answer(incoming, needed);
+            case ParsedCommand.Unsure unsure -> guide.answer(incoming, unsure);
             case ParsedCommand.Inquiry inquiry -> inquiries.answer(incoming, inquiry);
             case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
-            case ParsedCommand.BotQuestion(var kind, _, var word)
-            when kind == ParsedCommand.QuestionKind.HELP
-                    && word.isEmpty()
-                    && incoming.manner() != IncomingMessage.Addressing.PRIVATE -> guide.answerHelp(incoming);
+            case ParsedCommand.BotQuestion(var kind, var cluster, var word)
+            when kind == ParsedCommand.QuestionKind.HELP && word.isEmpty() ->
+                guide.offers().answerHelp(incoming, cluster);
             case ParsedCommand.BotQuestion question -> botQuestions.answer(incoming, question);
             case ParsedCommand.ClusterQuestion clusterQuestion -> clusterQuestions.answer(incoming, clusterQuestion);
             case ParsedCommand.PlanRequest planRequest -> planRequests.handle(incoming, planRequest);

@@ -30,8 +30,14 @@ import java.util.stream.Stream;
 
 /// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
 public record CommandGuide(
-        Grammar grammar, RoomDirectory rooms, RunRecorder recorder, Notifier notifier, HintHandler hints) {
-    private static final int MAX_BUTTONS = 3;
+        Grammar grammar,
+        RoomDirectory rooms,
+        RunRecorder recorder,
+        Notifier notifier,
+        HintHandler hints,
+        CommandOffers offers) {
+
+    private static final String STOPPED_NOTHING = "Your message does not stop a run or deny a plan.";
 
     /// Parses a message. One that is only overheard must use the exact grammar.
     static ParsedCommand parse(Grammar grammar, IncomingMessage incoming) {
@@ -106,12 +112,14 @@ public record CommandGuide(
                 && openRuns(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
     }
 
-    void answerHelp(IncomingMessage incoming) {
-        var text =
-                "If something is wrong, say `diagnose`. You can also paste an alert, an error or an etcdctl command.\n"
-                        + grammar.help("");
-        notifier.tellWithButtons(
-                incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER), suggestButtons(incoming));
+    /// Unknown words may be meant against a plan.
+    void answer(IncomingMessage incoming, ParsedCommand.Unsure unsure) throws InterruptedException {
+        var caution = unsure.mayObject()
+                ? openRuns(incoming)
+                        .map(run -> howToEnd(incoming, run))
+                        .collect(Collectors.joining("\n", STOPPED_NOTHING + " If you object to one:\n", ""))
+                : "";
+        offers.answer(incoming, unsure, caution);
     }
 
     void answer(IncomingMessage incoming, ParsedCommand.NotUnderstood parsed) throws InterruptedException {
@@ -148,7 +156,7 @@ public record CommandGuide(
         notifier.tellWithButtons(
                 incoming.place(),
                 new Notice.Refused(hint.refusal(), Notice.Audience.ASKER),
-                hint.buttons().isEmpty() && !hint.command() ? suggestButtons(incoming) : hint.buttons());
+                hint.buttons().isEmpty() && !hint.command() ? offers.suggestButtons(incoming) : hint.buttons());
     }
 
     /// Names the open plans, and the command that ends each. It advises nothing else for a host.
@@ -157,25 +165,16 @@ public record CommandGuide(
         var lines = (concerned.isEmpty() ? openRuns(incoming) : concerned.stream())
                 .map(run -> howToEnd(incoming, run))
                 .collect(Collectors.joining("\n"));
-        var stoppedNothing = "Your message does not stop a run or deny a plan.";
-        Refusal refusal;
-        if (lines.isEmpty()) {
-            refusal = Refusal.hint(
-                    RefusalCode.NOTHING_TO_DO,
-                    "No plan is open here, so there is nothing to stop.",
-                    "Your message does not block later plans. If somebody asks for one, deny it on its card.");
-        } else if (objection.understood()) {
-            refusal = Refusal.hint(RefusalCode.NOT_UNDERSTOOD, stoppedNothing, lines);
-        } else {
-            refusal = Refusal.hint(
-                    RefusalCode.NOT_UNDERSTOOD,
-                    Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
-                    "Say `diagnose` to check the cluster. If you object to a plan:\n" + lines);
-        }
+        var refusal = lines.isEmpty()
+                ? Refusal.hint(
+                        RefusalCode.NOTHING_TO_DO,
+                        "No plan is open here, so there is nothing to stop.",
+                        "Your message does not block later plans. If somebody asks for one, deny it on its card.")
+                : Refusal.hint(RefusalCode.NOT_UNDERSTOOD, STOPPED_NOTHING, lines);
         notifier.tellWithButtons(
                 incoming.place(),
                 new Notice.Refused(refusal, Notice.Audience.ASKER),
-                objection.understood() ? CommandButton.forCommands(List.of("status")) : suggestButtons(incoming));
+                CommandButton.forCommands(List.of("status")));
     }
 
     /// The open plans with a step on a host that the objection names, or all if it names none.
@@ -271,7 +270,7 @@ public record CommandGuide(
                 .map(choice -> choice + " " + run.digest().brief());
     }
 
-    private static boolean isAsker(IncomingMessage incoming, RunProgress run) {
+    static boolean isAsker(IncomingMessage incoming, RunProgress run) {
         return run.request().origin().accounts().contains(incoming.account().toString());
     }
 
@@ -288,24 +287,6 @@ public record CommandGuide(
                         none,
                         "Say `diagnose` to check the cluster, or `history` for recent plans.")
                 : Refusal.hint(RefusalCode.NOT_UNDERSTOOD, why, lines);
-    }
-
-    /// The few questions that help most at this moment.
-    private List<CommandButton> suggestButtons(IncomingMessage incoming) {
-        var clusters = rooms.clusters(incoming);
-        var ofRuns = openRuns(incoming)
-                .limit(1)
-                .flatMap(run -> Stream.of(
-                        "explain " + run.digest().brief(),
-                        (run.state() == RunState.WAITING ? "recheck " : "status ")
-                                + run.digest().brief()));
-        var questions = clusters.size() > 1
-                ? clusters.stream().map(name -> "diagnose on " + name)
-                : Stream.of("diagnose", "health");
-        return CommandButton.forCommands(Stream.of(ofRuns, questions, Stream.of("status"))
-                .flatMap(commands -> commands)
-                .limit(MAX_BUTTONS)
-                .toList());
     }
 
     private Stream<RunProgress> openRuns(IncomingMessage incoming) {

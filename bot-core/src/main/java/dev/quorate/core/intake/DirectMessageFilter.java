@@ -34,6 +34,7 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
                     ParsedCommand.ClusterQuestion _,
                     ParsedCommand.Inquiry _,
                     ParsedCommand.MemberNeeded _,
+                    ParsedCommand.Unsure _,
                     ParsedCommand.NotUnderstood _,
                     ParsedCommand.Objection _ -> true;
             case ParsedCommand.PlanRequest planRequest -> planRequest.preview();

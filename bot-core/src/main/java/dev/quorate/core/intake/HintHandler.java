@@ -146,11 +146,11 @@ public record HintHandler(
                 Refusal.hint(RefusalCode.AMBIGUOUS, why, instead), true, CommandButton.forCommands(commands));
     }
 
-    private ClusterState observe(RunQueue queue) throws InterruptedException {
+    ClusterState observe(RunQueue queue) throws InterruptedException {
         return clusterQuestions.observeHealth(queue.cluster(), List.of());
     }
 
-    private Advisor advisorFor(RunQueue queue, ClusterState seen) {
+    Advisor advisorFor(RunQueue queue, ClusterState seen) {
         return new Advisor(planning.plannerForAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
     }
 }

@@ -5,7 +5,6 @@ import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
-import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.RunExplanation;
 import dev.quorate.core.layout.StepExplanation;
@@ -13,12 +12,12 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.runner.RunQueue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +35,7 @@ public record InquiryHandler(
         BotQuestionHandler botQuestions,
         Clock clock) {
     void answer(IncomingMessage incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
-        if (inquiry.plan().isPresent()) {
+        if (inquiry.plan().isPresent() && inquiry.topic().isAnsweredByPlan()) {
             explainNamedPlan(incoming, inquiry, inquiry.plan().get());
             return;
         }
@@ -47,13 +46,7 @@ public record InquiryHandler(
             explainWithoutCluster(incoming, paste.get());
             return;
         }
-        // The run that holds a cluster comes first, and then the newest plan.
-        var open = rooms.queuesFor(incoming, inquiry.cluster()).stream()
-                .flatMap(queue -> recorder.openRuns(queue.name()).stream())
-                .sorted(Comparator.comparing((RunProgress run) -> run.state().isUnderWay())
-                        .thenComparing(run -> run.request().posted())
-                        .reversed())
-                .toList();
+        var open = listOpenRuns(rooms.queuesFor(incoming, inquiry.cluster()), recorder);
         if (!open.isEmpty() && inquiry.topic().isAnsweredByPlan()) {
             explain(incoming, inquiry, open.getFirst(), open.subList(1, open.size()));
             return;
@@ -73,12 +66,21 @@ public record InquiryHandler(
                     incoming, new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.HISTORY, inquiry.cluster(), ""));
             return;
         }
-        Question question =
-                inquiry.topic() == Topic.MEMBERS ? new HealthQuestion() : new SituationQuestion(inquiry, past);
         clusterQuestions.answer(
                 incoming,
-                new ParsedCommand.ClusterQuestion(question, inquiry.cluster(), Optional.empty()),
+                new ParsedCommand.ClusterQuestion(
+                        new SituationQuestion(inquiry, past), inquiry.cluster(), Optional.empty()),
                 inquiry.members());
+    }
+
+    /// The run that holds a cluster comes first, and then the newest plan.
+    static List<RunProgress> listOpenRuns(List<RunQueue> queues, RunRecorder recorder) {
+        return queues.stream()
+                .flatMap(queue -> recorder.openRuns(queue.name()).stream())
+                .sorted(Comparator.comparing((RunProgress run) -> run.state().isUnderWay())
+                        .thenComparing(run -> run.request().posted())
+                        .reversed())
+                .toList();
     }
 
     /// A button cannot carry the paste, so it offers only the diagnosis.
@@ -96,7 +98,7 @@ public record InquiryHandler(
                 || topic == Topic.OLD_DATA
                 || (topic != Topic.RESOURCES
                         && recap.isWithin(
-                                topic == Topic.STATE ? RecentEpisode.JUST_NOW : RecentEpisode.LATELY, clock.now()));
+                                topic.isAnsweredByPlan() ? RecentEpisode.LATELY : RecentEpisode.JUST_NOW, clock.now()));
     }
 
     private void explainNamedPlan(IncomingMessage incoming, ParsedCommand.Inquiry inquiry, String digest)
@@ -120,12 +122,11 @@ public record InquiryHandler(
         var seen = clusterQuestions.observeHealth(cluster, found.plan().focus());
         // A run goes on while the cluster is observed.
         var run = recorder.progress(found.run());
-        var explanation = new RunExplanation(run, seen);
+        var explanation = new RunExplanation(run, seen, botQuestions.describeApprovers(incoming, run));
         var rows = new ArrayList<Report.Row>();
-        if (inquiry.topic() == Topic.UNKNOWN) {
-            rows.add(Report.Row.text("I am not sure what you are asking, so here is what the open plan does."));
-        }
-        if (inquiry.topic() == Topic.RESTORE && !run.plan().makesItAnew()) {
+        var next = new ArrayList<>(inquiry.guess().alternatives());
+        var topic = inquiry.topic() == Topic.RESTORE ? Topic.DATA : inquiry.topic();
+        if (inquiry.isAboutRestore() && !run.plan().makesItAnew()) {
             rows.add(Report.Row.text(SituationQuestion.RESTORE_CAUTION + " The open plan is no restore."));
         }
         if (!inquiry.steps().isEmpty()) {
@@ -141,13 +142,30 @@ public record InquiryHandler(
                     .skip(1)
                     .map(Report.Row::text)
                     .forEach(rows::add);
+        } else if (topic == Topic.COMMANDS) {
+            rows.add(Report.Row.headline(explanation.headline()));
+            rows.add(Report.Row.text(
+                    run.state().isUnderWay()
+                            ? "Do not run its commands by hand while it is under way."
+                            : SituationQuestion.PREVIEW_HINT));
+            next.addAll(0, explanation.listNextQuestions(Topic.STEPS));
+            if (!run.state().isUnderWay()) {
+                botQuestions.grammar().findPreview(run.plan().ask()).ifPresent(next::addFirst);
+            }
         } else {
-            rows.addAll(explanation.rows(inquiry.topic()));
+            rows.addAll(explanation.rows(topic));
+            next.addAll(explanation.listNextQuestions(topic));
         }
         others.forEach(
                 other -> rows.add(Report.Row.text("Also open: \"" + other.plan().title()
                         + "\". For that plan, say `explain " + other.digest().brief() + "`.")));
-        var report = RebootWarning.addTo(Report.of(rows), inquiry.members(), seen);
+        // By the time of a click, another plan may be the newest.
+        var suffix = rooms.clusters(incoming).size() > 1 ? " on " + seen.name() : "";
+        next.replaceAll(command -> botQuestions.grammar().parse(command) instanceof ParsedCommand.Inquiry other
+                        && other.topic().isAnsweredByPlan()
+                ? command + " " + run.digest().brief()
+                : command + suffix);
+        var report = RebootWarning.addTo(SituationQuestion.offerMore(Report.of(rows), next), inquiry.members(), seen);
         notifier.tell(
                 incoming.place(),
                 new Notice.Reported(report),

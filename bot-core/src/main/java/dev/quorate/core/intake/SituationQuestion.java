@@ -1,8 +1,10 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.clienterror.ErrorExplanation;
 import dev.quorate.core.clienterror.ErrorPaste;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -10,11 +12,11 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.PlanExplanation;
@@ -24,9 +26,11 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.BriefDiagnosis;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HostResourcesText;
 import dev.quorate.core.question.UrgencyText;
+import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,15 +38,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The diagnosis, with what else the situation has for this inquiry below its first lines. During an incident that is
-/// its beginning, and what the advised repair would mean. Afterwards it is the recap of the incident. Pasted errors
-/// are explained there too.
+/// The answer to an inquiry that no open plan answers. A complaint or a pasted error gets the whole diagnosis. A
+/// question
+/// gets the state in one line and its own paragraph, from the advised repair or from the last incident.
 ///
 /// - `past`: the newest incident or repair, if it is recent enough for this topic
 record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past) implements Question {
     /// Keeps the answer about a milder repair from passing for one about a restore.
     static final String RESTORE_CAUTION = "A restore stops the cluster, and loses every write since its snapshot.";
 
+    static final String PREVIEW_HINT =
+            "`preview` before a plan's command shows its commands as a script, and runs nothing.";
+
+    private static final int MAX_OFFERS = 3;
     private static final DiagnoseQuestion DIAGNOSIS = new DiagnoseQuestion();
 
     @Override
@@ -60,136 +68,196 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         return DIAGNOSIS.details();
     }
 
+    /// Only a question about the present needs the load measured, and a repair has just checked the cluster itself.
     @Override
     public boolean samplesTwice() {
-        return inquiry.paste().map(ErrorPaste::mayComeFromLoad).orElse(true);
+        return inquiry.topic() == Topic.STATE
+                ? inquiry.paste().map(ErrorPaste::mayComeFromLoad).orElse(true)
+                : past.isEmpty() && (inquiry.topic() == Topic.URGENCY || inquiry.topic() == Topic.CAUSE);
     }
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var named = inquiry.members().stream()
-                .flatMap(target -> HostFinder.find(seen, target).stream())
+        var advisor = new Advisor(planner, seen);
+        var findings = Findings.detectWithSnapshots(seen);
+        var isHealthy = Findings.areHealthy(seen, findings);
+        if (needsWholeDiagnosis(seen, isHealthy)) {
+            return diagnose(seen, planner);
+        }
+        var brief = new BriefDiagnosis(seen, advisor.adviseOn(findings));
+        var rows = new ArrayList<>(List.of(brief.headline()));
+        var next = new ArrayList<>(inquiry.guess().alternatives());
+        var command = choosePlan(brief.advice(), isHealthy);
+        rows.addAll(describePresent(seen, brief.advice().findings()));
+        if (command.isPresent()) {
+            rows.addAll(describePlan(command.get(), seen, advisor));
+            if (isHealthy || inquiry.topic() == Topic.COMMANDS) {
+                next.addFirst("preview " + command.get().typed());
+            }
+        } else if (isHealthy && past.isPresent()) {
+            rows.addAll(describePast(past.get(), seen));
+            next.addAll(List.of("brief", "postmortem"));
+        } else if (isHealthy) {
+            next.addAll(List.of("history", "help"));
+        }
+        return offerMore(brief.below(rows), next);
+    }
+
+    /// Without a quorum, every general question is a question for the way out.
+    private boolean needsWholeDiagnosis(ClusterState seen, boolean isHealthy) {
+        var isGeneral =
+                Set.of(Topic.URGENCY, Topic.PLAN, Topic.RESTORE, Topic.DATA).contains(inquiry.topic());
+        return inquiry.topic() == Topic.STATE
+                || (isHealthy ? samplesTwice() : inquiry.topic() == Topic.CAUSE)
+                || (isGeneral && !(seen.health() instanceof ClusterHealth.Clear));
+    }
+
+    /// Ends the report with the first few of these commands, as a line and as buttons.
+    static Report offerMore(Report report, List<String> commands) {
+        var offered = commands.stream()
+                .filter(command -> !report.buttons().contains(command))
                 .distinct()
+                .limit(MAX_OFFERS)
                 .toList();
-        var only = named.stream().findFirst().filter(_ -> named.size() == 1).map(host -> new Target(host.value()));
+        if (offered.isEmpty()) {
+            return report;
+        }
+        var rows = new ArrayList<>(report.rows());
+        rows.add(Report.Row.text("More: `" + String.join("`, `", offered) + "`"));
+        return report.withRows(rows)
+                .offering(Stream.concat(report.buttons().stream(), offered.stream())
+                        .toList());
+    }
+
+    private Report diagnose(ClusterState seen, Planner planner) {
+        var named = findNamedHosts(seen);
+        var only = named.size() == 1 ? Optional.of(new Target(named.getFirst().value())) : Optional.<Target>empty();
         var diagnosis =
                 samplesTwice() ? DIAGNOSIS.answer(only, seen, planner) : DIAGNOSIS.answerOnce(only, seen, planner);
-        if (isAboutThePast(seen)) {
-            var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
-            rows.addAll(warnOfRestore(seen));
-            rows.addAll(describePast(seen));
-            return Report.of(withPreface(rows)).judging(true).offering(List.of("postmortem"));
-        }
         var rows = new ArrayList<>(diagnosis.rows());
         var end = rows.contains(Report.Row.GAP) ? rows.indexOf(Report.Row.GAP) : rows.size();
-        var more = new ArrayList<>(warnOfRestore(seen));
-        if (inquiry.topic() == Topic.RESOURCES && only.isEmpty()) {
-            (named.isEmpty() ? seen.voterHosts() : named)
-                    .stream().sorted().forEach(host -> more.addAll(HostResourcesText.of(host, seen)));
-        }
+        var more = new ArrayList<Report.Row>();
         if (diagnosis.verdict() == Report.Verdict.HEALTHY) {
-            more.addAll(describePast(seen));
+            past.ifPresent(episode -> more.addAll(episode.rowsOn(Topic.STATE)));
         } else {
-            more.addAll(describeIncident(diagnosis, seen, planner));
+            describeBeginning(seen).map(Report.Row::text).ifPresent(more::add);
         }
         inquiry.paste()
                 .ifPresent(
                         paste -> more.addAll(new ErrorExplanation(paste, seen, diagnosis.findings(), planner).rows()));
         // The line that announces a second answer stays the last one.
         rows.addAll(diagnosis.moreFollows() && end == rows.size() ? end - 1 : end, more);
-        return diagnosis.withRows(withPreface(rows));
+        if (inquiry.paste().filter(paste -> !paste.isKnown()).isPresent()) {
+            rows.addFirst(Report.Row.text("I do not know this error. Here is the state of the cluster."));
+        }
+        return diagnosis.withRows(rows);
     }
 
     @Override
     public Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
-        return isAboutThePast(first) ? Optional.empty() : DIAGNOSIS.followUp(member, first, second, planner);
+        return needsWholeDiagnosis(first, Findings.areHealthy(first, Findings.detectWithSnapshots(first)))
+                ? DIAGNOSIS.followUp(member, first, second, planner)
+                : Optional.empty();
     }
 
-    /// Only a question about the present needs the load measured.
-    private boolean isAboutThePast(ClusterState seen) {
-        return past.isPresent()
-                && inquiry.topic() != Topic.STATE
-                && inquiry.topic() != Topic.RESOURCES
-                && Findings.areHealthy(seen, Findings.detect(seen));
+    private List<Address> findNamedHosts(ClusterState seen) {
+        return inquiry.members().stream()
+                .flatMap(target -> HostFinder.find(seen, target).stream())
+                .distinct()
+                .toList();
     }
 
-    /// The question may be about a restore that has already happened, so the state comes first. A cluster without a
-    /// quorum cannot be stopped, and the advice for it says itself what would be lost.
-    private List<Report.Row> warnOfRestore(ClusterState seen) {
-        return inquiry.topic() == Topic.RESTORE && seen.health() instanceof ClusterHealth.Clear
-                ? List.of(Report.Row.text(RESTORE_CAUTION))
-                : List.of();
-    }
-
-    private List<Report.Row> withPreface(List<Report.Row> rows) {
-        var preface = switch (inquiry.topic()) {
-            case STATE ->
-                inquiry.paste().stream()
-                        .filter(paste -> !paste.isKnown())
-                        .map(_ -> "I do not know this error. Here is the state of the cluster.");
-            case UNKNOWN -> Stream.of(Grammar.NOT_UNDERSTOOD + " Here is the state of the cluster.");
-            case PLAN, STEPS, APPROVAL -> Stream.of("No plan is open.");
-            case HISTORY ->
-                past.flatMap(RecentEpisode::lastRun).isPresent()
-                        ? Stream.<String>empty()
-                        : Stream.of("I have run no plan here, and I do not see what people do on the hosts.");
-            case MEMBERS, RESOURCES, RESTORE, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
-                Stream.<String>empty();
-        };
-        return Stream.concat(preface.map(Report.Row::text), rows.stream()).toList();
-    }
-
-    private List<Report.Row> describePast(ClusterState seen) {
+    private List<Report.Row> describePresent(ClusterState seen, List<Finding> findings) {
         var rows = new ArrayList<Report.Row>();
-        past.ifPresent(recap -> {
-            rows.add(Report.Row.GAP);
-            if (inquiry.topic() == Topic.UNDO && recap.lastRun().isPresent()) {
-                rows.add(Report.Row.text("A run that has ended cannot be rolled back."));
+        var urgency = new UrgencyText(seen, findings);
+        // A cluster without a quorum cannot be stopped, and the advice for it says itself what would be lost.
+        if (inquiry.isAboutRestore() && seen.health() instanceof ClusterHealth.Clear) {
+            rows.add(Report.Row.text(RESTORE_CAUTION + " "
+                    + RestoreChoice.of(seen)
+                            .map(choice -> choice.best().describeSource())
+                            .orElse("I have no snapshot to restore.")));
+        }
+        switch (inquiry.topic()) {
+            case URGENCY, DATA -> rows.addAll(urgency.rows());
+            case PLAN -> {
+                rows.addAll(urgency.rows());
+                rows.add(Report.Row.text("No plan is open."));
             }
-            recap.lastRun().ifPresent(run -> rows.addAll(describeSteps(run.plan(), seen)));
-            recap.lines().stream().map(Report.Row::text).forEach(rows::add);
-            if (inquiry.topic() == Topic.CAUSE) {
-                rows.add(Report.Row.text(
-                        "My record does not show who or what brought that about, so it may happen again. Look"
-                                + " for it in the host's journal and your automation, shortly before the fault."));
+            case CLIENTS -> rows.add(Report.Row.text(urgency.describeClients()));
+            case DURATION -> describeBeginning(seen).map(Report.Row::text).ifPresent(rows::add);
+            case COMMANDS -> rows.add(Report.Row.text(PREVIEW_HINT));
+            case RESOURCES -> {
+                var named = findNamedHosts(seen);
+                (named.isEmpty() ? seen.voterHosts() : named)
+                        .stream().sorted().forEach(host -> rows.addAll(HostResourcesText.of(host, seen)));
             }
-        });
+            case HISTORY -> {
+                if (past.flatMap(RecentEpisode::lastRun).isEmpty()) {
+                    rows.add(Report.Row.text("I have run no plan here, and I do not see what people do on the hosts."));
+                } else if (!Findings.areHealthy(seen, findings)) {
+                    rows.addAll(past.orElseThrow().rowsOn(Topic.HISTORY));
+                }
+            }
+            case STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> rows.add(Report.Row.text("No plan is open."));
+            case STATE, CAUSE, RESTORE, OLD_DATA -> {}
+        }
         return rows;
     }
 
-    private List<Report.Row> describeIncident(Report diagnosis, ClusterState seen, Planner planner) {
+    private Optional<String> describeBeginning(ClusterState seen) {
+        return past.flatMap(RecentEpisode::openSince)
+                .map(since -> "I first saw the fault at " + Utc.clock(since) + ", "
+                        + Amounts.roughly(Duration.between(since, seen.at())) + " ago.");
+    }
+
+    /// Returns the plan that the words name, unless it has just run, or else the advised one.
+    private Optional<BotCommand> choosePlan(Advice advice, boolean isHealthy) {
+        var mentioned = inquiry.guess().mentionedPlan().map(BotCommand::parse);
+        if (isHealthy) {
+            var done = past.flatMap(RecentEpisode::lastRun)
+                    .map(run -> BotCommand.parse(run.plan().title()).verb());
+            return mentioned.filter(command -> !done.equals(Optional.of(command.verb())));
+        }
+        var isOfRepair = inquiry.topic().isAnsweredByPlan()
+                && !inquiry.isAboutRestore()
+                && (!inquiry.steps().isEmpty() || (inquiry.topic() != Topic.PLAN && inquiry.topic() != Topic.CLIENTS));
+        return isOfRepair
+                ? mentioned.or(() -> advice.commands().stream().findFirst().map(BotCommand::parse))
+                : mentioned;
+    }
+
+    private List<Report.Row> describePlan(BotCommand command, ClusterState seen, Advisor advisor) {
         var rows = new ArrayList<Report.Row>();
-        past.flatMap(RecentEpisode::openSince)
-                .ifPresent(since -> rows.add(Report.Row.text("I first saw the fault at " + Utc.clock(since) + ", "
-                        + Amounts.roughly(Duration.between(since, seen.at())) + " ago.")));
-        if (inquiry.topic() == Topic.UNKNOWN || inquiry.topic() == Topic.OVERVIEW || inquiry.topic() == Topic.RESTORE) {
-            rows.add(Report.Row.text(RestoreChoice.of(seen)
-                    .map(choice -> choice.best().describeSource())
-                    .orElse("I have no snapshot to restore.")));
+        advisor.findPlan(command)
+                .ifPresent(plan -> rows.addAll(
+                        inquiry.steps().isEmpty()
+                                ? new PlanExplanation(plan, seen).rowsOn(inquiry.topic())
+                                : describeSteps(plan, seen)));
+        if (!rows.isEmpty()) {
+            rows.addFirst(Report.Row.text("This is what " + command + " would mean."));
         }
-        if (inquiry.topic() == Topic.UNKNOWN && seen.exam().runs().isEmpty()) {
-            rows.add(Report.Row.text("No plan is open. `help` lists what you can ask."));
+        advisor.findRefusal(command)
+                .ifPresent(refusal -> rows.add(
+                        Report.Row.text("I would not plan \"" + command.typed() + "\" now. " + refusal.why())));
+        return rows;
+    }
+
+    private List<Report.Row> describePast(RecentEpisode episode, ClusterState seen) {
+        var rows = new ArrayList<>(episode.rowsOn(inquiry.topic()));
+        episode.lastRun().map(RunProgress::plan).ifPresent(plan -> {
+            rows.addAll(describeSteps(plan, seen));
+            if (inquiry.topic() == Topic.STEPS) {
+                rows.addAll(new PlanExplanation(plan, seen).rowsOn(Topic.STEPS));
+            } else if (inquiry.topic() == Topic.UNDO) {
+                rows.addFirst(Report.Row.text("A run that has ended cannot be rolled back."));
+            }
+        });
+        if (inquiry.topic() == Topic.CAUSE) {
+            rows.add(Report.Row.text(
+                    "My record does not show what led to that, so it may happen again. Look in the host's"
+                            + " journal and your automation."));
         }
-        if (inquiry.topic() == Topic.CLIENTS) {
-            rows.add(Report.Row.text(new UrgencyText(seen, diagnosis.findings()).describeClients()));
-        }
-        var topics = inquiry.topic() == Topic.PLAN
-                ? PlanExplanation.TOPICS
-                : PlanExplanation.TOPICS.stream()
-                        .filter(inquiry.topic()::equals)
-                        .toList();
-        var command = diagnosis.buttons().stream().findFirst().map(BotCommand::parse);
-        command.filter(_ -> !topics.isEmpty())
-                .flatMap(new Advisor(planner, seen)::findPlan)
-                .ifPresent(plan -> {
-                    rows.add(Report.Row.GAP);
-                    rows.add(Report.Row.text("I advise " + command.orElseThrow() + ". This is what it would mean:"));
-                    if (inquiry.steps().isEmpty()) {
-                        topics.forEach(topic -> rows.addAll(new PlanExplanation(plan, seen).rowsOn(topic)));
-                    }
-                    rows.addAll(describeSteps(plan, seen));
-                });
         return rows;
     }
 

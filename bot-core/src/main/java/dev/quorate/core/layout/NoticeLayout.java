@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
@@ -34,7 +35,8 @@ public final class NoticeLayout {
                         false,
                         Optional.of(FullPlanLayout.toAttachment(preview)));
             case Notice.Offered(var text, var commands) ->
-                layOutText("", text, limits).withButtons(commands);
+                ReportLayout.of(
+                        Report.of(text.lines().map(Report.Row::text).toList()).offering(commands), limits);
             case Notice.AlreadyAsked(var card) ->
                 layOutText("Asked before", notice.text(), limits)
                         .withButtons(List.of("brief " + card.plan().digest().brief()));

@@ -36,20 +36,33 @@ import java.util.stream.Stream;
 /// - `seen`: a new observation, for the size of the database
 public record PlanExplanation(Plan plan, ClusterState seen) {
     /// In the order in which they are shown.
-    public static final List<Topic> TOPICS =
-            List.of(Topic.STEPS, Topic.CLIENTS, Topic.DATA, Topic.RISK, Topic.UNDO, Topic.OLD_DATA, Topic.DURATION);
+    public static final List<Topic> TOPICS = List.of(
+            Topic.HOSTS,
+            Topic.STEPS,
+            Topic.CLIENTS,
+            Topic.DATA,
+            Topic.RISK,
+            Topic.UNDO,
+            Topic.OLD_DATA,
+            Topic.DURATION);
 
     /// Returns no rows for a topic that is not about a plan.
     public List<Report.Row> rowsOn(Topic topic) {
         return switch (topic) {
-            case STEPS -> describeSteps();
+            case PLAN -> paragraph("In short", summarize());
+            case ALL -> TOPICS.stream().flatMap(one -> rowsOn(one).stream()).toList();
+            case HOSTS -> describeMembers();
+            case STEPS ->
+                PlanPhase.of(plan).stream()
+                        .map(phase -> Report.Row.text(describePhase(phase)))
+                        .toList();
             case CLIENTS -> paragraph("Clients", describeClients());
             case DATA -> paragraph("Data", describeData());
             case RISK -> describeWorstCase();
             case UNDO -> paragraph("Undo", describeUndo());
             case OLD_DATA -> paragraph("Old data", describeOldData());
             case DURATION -> paragraph("Time", describeDuration());
-            case STATE, MEMBERS, RESOURCES, CAUSE, HISTORY, OVERVIEW, UNKNOWN, PLAN, RESTORE, APPROVAL -> List.of();
+            case STATE, URGENCY, RESOURCES, CAUSE, HISTORY, RESTORE, APPROVAL, COMMANDS -> List.of();
         };
     }
 
@@ -57,9 +70,24 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
         return List.of(Report.Row.text(label + ": " + String.join(" ", sentences)));
     }
 
-    private List<Report.Row> describeSteps() {
-        var rows = new ArrayList<>(paragraph("What it does", describeHosts()));
-        PlanPhase.of(plan).forEach(phase -> rows.add(Report.Row.columns(describePhase(phase))));
+    private List<String> summarize() {
+        var risk = new PlanRiskText(plan);
+        var sentences = new ArrayList<String>();
+        risk.describeLoss("will be").ifPresent(sentences::add);
+        sentences.add(risk.describeRisk());
+        if (listWarnings().findAny().isPresent()) {
+            sentences.add("The plan has a warning or a milder cure, so read `" + Topic.RISK.command() + "` first.");
+        }
+        return sentences;
+    }
+
+    private Stream<Remark> listWarnings() {
+        return plan.typedRemarks().all().stream()
+                .filter(remark -> remark.isWarning() || remark.kind() == Remark.Kind.MILDER);
+    }
+
+    private List<Report.Row> describeMembers() {
+        var rows = new ArrayList<>(paragraph("Hosts", describeHosts()));
         var rejoining = CompletedRunText.listRejoinedHosts(plan);
         if (!rejoining.isEmpty()) {
             rows.add(Report.Row.text("etcd takes a member without its old data only as a new one. So "
@@ -138,6 +166,10 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             sentences.add("A client that reads or watches from an older revision gets an error, and must start anew.");
         }
         risk.describeDependents().ifPresent(sentences::add);
+        Stream.of(Remark.Kind.PATRONI, Remark.Kind.KUBERNETES)
+                .flatMap(plan.typedRemarks()::ofKind)
+                .map(Remark::text)
+                .forEach(sentences::add);
         plan.typedRemarks().ofKind(Remark.Kind.AFTERWARDS).map(Remark::text).forEach(sentences::add);
         return sentences;
     }
@@ -192,7 +224,9 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
                         .map(_ -> "The plan can damage data. Read its warning first."))
                 .orElse("No step gives up data, but read the plan's warning first.")));
         firstStep(step -> step.action().as(Action.SaveSnapshot.class).isPresent())
-                .ifPresent(number -> sentences.add("Step " + number + " saves a snapshot on my machine."));
+                .ifPresentOrElse(
+                        number -> sentences.add("Step " + number + " saves a snapshot on my machine."),
+                        () -> sentences.add("The plan saves no snapshot."));
         stepNumbers()
                 .filter(plan::isLastComparison)
                 .forEach(number -> sentences.add("Step " + number + " checks that the members hold the same data."));
@@ -209,9 +243,7 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
         sentences.add("If a step fails or the cluster changes, I halt and change nothing more until somebody says"
                 + " `retry` or `abort`.");
         var rows = new ArrayList<>(paragraph("Worst case", sentences));
-        plan.typedRemarks().all().stream()
-                .filter(remark -> remark.isWarning() || remark.kind() == Remark.Kind.MILDER)
-                .forEach(remark -> rows.add(Report.Row.text(remark.text())));
+        listWarnings().forEach(remark -> rows.add(Report.Row.text(remark.text())));
         return rows;
     }
 

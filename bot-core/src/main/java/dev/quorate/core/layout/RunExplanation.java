@@ -3,6 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
@@ -25,35 +26,59 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The answer to `explain` for an open plan: where it stands, how the cluster is now, the [PlanExplanation], and what
-/// people can decide.
+/// The answer to `explain` for an open plan: where it stands, and the part of the [PlanExplanation] that was asked for.
 ///
 /// - `seen`: a new observation with the plan's hosts
-public record RunExplanation(RunProgress run, ClusterState seen) {
-    /// The paragraph on `first` comes before all others.
-    public List<Report.Row> rows(Topic first) {
+/// - `approvers`: a sentence on who can approve it now
+public record RunExplanation(RunProgress run, ClusterState seen, String approvers) {
+    public List<Report.Row> rows(Topic topic) {
         var drift = describeDrift();
-        var matches = run.state() == RunState.WAITING && drift.isEmpty() ? " It still matches the cluster." : "";
+        var isOverview = topic == Topic.PLAN || topic == Topic.ALL;
+        var matches = isOverview && run.state() == RunState.WAITING && drift.isEmpty()
+                ? " It still matches the cluster."
+                : "";
         var rows = new ArrayList<>(List.of(Report.Row.headline(headline() + matches)));
         drift.map(Report.Row::text).ifPresent(rows::add);
-        var leading = rowsOn(first);
-        rows.addAll(leading);
-        rows.add(Report.Row.GAP);
+        if (topic == Topic.ALL || !isOnlyDegraded()) {
+            rows.add(Report.Row.text("Now: " + describeState()));
+        }
+        if (isOverview || topic == Topic.HISTORY) {
+            rows.add(Report.Row.text("Why: " + describeReason()));
+        }
+        if (topic == Topic.ALL) {
+            Stream.concat(PlanExplanation.TOPICS.stream(), Stream.of(Topic.APPROVAL))
+                    .forEach(one -> {
+                        rows.add(Report.Row.GAP);
+                        rows.addAll(rowsOn(one));
+                    });
+        } else {
+            rows.addAll(rowsOn(topic == Topic.HISTORY ? Topic.APPROVAL : topic));
+        }
+        return rows;
+    }
+
+    /// The questions that usually follow the one about this topic.
+    public List<String> listNextQuestions(Topic topic) {
+        if (topic == Topic.ALL || topic == Topic.STEPS) {
+            return List.of("explain step " + exampleStep());
+        }
+        return (topic == Topic.PLAN ? Stream.of(Topic.STEPS, Topic.CLIENTS, Topic.ALL) : Stream.of(Topic.ALL))
+                .map(Topic::command)
+                .toList();
+    }
+
+    /// Anything worse must be said, or "the cluster keeps its data" would pass for "nothing is lost".
+    private boolean isOnlyDegraded() {
+        return Findings.detect(seen).stream()
+                        .noneMatch(finding -> Findings.isLostData(finding) || Findings.isMassDeletion(finding))
+                && seen.health() instanceof ClusterHealth.Clear;
+    }
+
+    private String describeState() {
         var findings = Findings.detect(seen);
         var impact = new UrgencyText(seen, findings).rows().stream().map(Report.Row::text);
-        rows.add(Report.Row.text("Now: "
-                + Stream.concat(Stream.of(StatusHeadline.of(seen, findings)), impact)
-                        .collect(Collectors.joining(" "))));
-        rows.add(Report.Row.text("Why: " + describeReason()));
-        Stream.concat(PlanExplanation.TOPICS.stream(), Stream.of(Topic.APPROVAL))
-                .filter(topic -> topic != first)
-                .forEach(topic -> {
-                    rows.add(Report.Row.GAP);
-                    rows.addAll(rowsOn(topic));
-                });
-        rows.add(Report.Row.GAP);
-        rows.add(Report.Row.text("For the commands of one step, say `explain step " + exampleStep() + "`."));
-        return rows;
+        return Stream.concat(Stream.of(StatusHeadline.of(seen, findings)), impact)
+                .collect(Collectors.joining(" "));
     }
 
     public String headline() {
@@ -61,7 +86,7 @@ public record RunExplanation(RunProgress run, ClusterState seen) {
         var where = "step " + run.mark().step() + " of " + run.stepCount();
         return plan
                 + switch (run.state()) {
-                    case WAITING -> "waits for approval. It has changed nothing yet.";
+                    case WAITING -> "waits for approval.";
                     case RUNNING ->
                         (run.mark().isUndo() ? "is being rolled back, at " : "is running, at ") + where + ".";
                     case PAUSED -> "is paused at " + where + ".";
@@ -112,13 +137,13 @@ public record RunExplanation(RunProgress run, ClusterState seen) {
     private String describeDecision() {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
-            return "Approval: The plan " + run.request().describeNeededVotes(run.votes())
-                    + ", and then starts at once. Otherwise it expires at "
+            return "Approval: " + approvers + " It then starts at once. Otherwise it expires at "
                     + Utc.clock(run.request().expires())
-                    + ", and nothing changes. Say `" + ApprovalDecision.approveCommand(run.request(), run.votes())
+                    + ". Other words are no vote, so say `"
+                    + ApprovalDecision.approveCommand(run.request(), run.votes())
                     + "` or `deny " + plan + " because ...`.";
         }
-        var approvers = Vote.approvals(run.votes()).stream()
+        var voters = Vote.approvals(run.votes()).stream()
                 .map(Vote::person)
                 .distinct()
                 .toList();
@@ -129,7 +154,7 @@ public record RunExplanation(RunProgress run, ClusterState seen) {
                                 .map(choice -> "`" + choice + " " + plan + "`")
                                 .collect(Collectors.joining(" or "))
                         + ". `diagnose` says which.";
-        return "Approval: " + (approvers.isEmpty() ? "" : Amounts.list(approvers) + " approved it. ") + next;
+        return "Approval: " + (voters.isEmpty() ? "" : Amounts.list(voters) + " approved it. ") + next;
     }
 
     private int exampleStep() {

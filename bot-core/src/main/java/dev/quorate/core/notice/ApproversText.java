@@ -2,7 +2,9 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import java.util.ArrayList;
@@ -32,6 +34,14 @@ public final class ApproversText {
         }
         lines.add("Nobody can approve their own plan.");
         return String.join("\n", lines);
+    }
+
+    /// Says what a waiting plan still needs. `eligible` is empty for an unknown account, which is told no names.
+    public static String of(Request request, List<Vote> votes, Optional<List<String>> eligible) {
+        var needs = "It " + request.describeNeededVotes(votes) + ".";
+        return eligible.map(names -> (names.isEmpty() ? "Nobody who is left" : listFirstFew(names))
+                        + " can approve this plan. " + needs)
+                .orElse(needs);
     }
 
     private static List<String> describeRules(ApprovalPolicy policy, Optional<List<Person>> people) {

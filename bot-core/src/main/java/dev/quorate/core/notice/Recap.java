@@ -26,16 +26,31 @@ public record Recap(
         leftToDo = List.copyOf(leftToDo);
     }
 
+    /// The lines of a recap in a chat, in their order.
+    public enum Part {
+        STATE,
+        CAUSE,
+        IMPACT,
+        REPAIR,
+        DATA,
+        LEFT_TO_DO
+    }
+
     List<String> toLines() {
-        return Stream.of(
-                        state,
-                        "Cause: " + inOneLine(causes),
-                        "Impact: " + inOneLine(impact),
-                        "Repair: " + inOneLine(repairs),
-                        "Data: " + inOneLine(data),
-                        "Left to do: " + (leftToDo.isEmpty() ? "nothing that I know of." : inOneLine(leftToDo)))
-                .map(TextEscaper::escapeLine)
-                .toList();
+        return Stream.of(Part.values()).map(this::toLine).toList();
+    }
+
+    public String toLine(Part part) {
+        return TextEscaper.escapeLine(
+                switch (part) {
+                    case STATE -> state;
+                    case CAUSE -> "Cause: " + inOneLine(causes);
+                    case IMPACT -> "Impact: " + inOneLine(impact);
+                    case REPAIR -> "Repair: " + inOneLine(repairs);
+                    case DATA -> "Data: " + inOneLine(data);
+                    case LEFT_TO_DO ->
+                        "Left to do: " + (leftToDo.isEmpty() ? "nothing that I know of." : inOneLine(leftToDo));
+                });
     }
 
     private static String inOneLine(List<String> items) {

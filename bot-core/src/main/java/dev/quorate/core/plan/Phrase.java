@@ -41,7 +41,9 @@ public record Phrase(List<Part> parts) {
         STEP,
         PERIOD,
         /// The word of a `KeyPattern`.
-        KEYS
+        KEYS,
+        /// The value of one of etcd's settings.
+        VALUE
     }
 
     /// Reads `replace member X:MEMBER`; a `?` after the kind makes the slot optional, and `[lost

@@ -20,6 +20,7 @@ public final class Questions {
                 new SpaceQuestion(),
                 new CertificatesQuestion(),
                 new VersionQuestion(),
+                new SettingQuestion(),
                 new RebootQuestion());
     }
 }

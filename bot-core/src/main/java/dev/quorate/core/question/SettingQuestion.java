@@ -65,7 +65,7 @@ public record SettingQuestion(SettingRequest request) implements Question {
 
     @Override
     public Phrase phrase() {
-        return Phrase.of("setting NAME:NAME VALUE:NAME?");
+        return Phrase.of("setting NAME:NAME VALUE:VALUE?");
     }
 
     @Override

@@ -63,12 +63,11 @@ public record TakeDownQuestion(List<Target> members) implements Question {
         var advisor = new Advisor(planner, seen);
         var rows = new ArrayList<>(judgeRunning(up, seen));
         down.forEach(host -> rows.addAll(judgeDown(host, seen, advisor)));
-        var advice = advisor.advise();
-        var diagnosis = DiagnoseQuestion.reportOn(seen, advice.findings(), advice);
-        rows.addAll(diagnosis.rows());
+        var diagnosis = new BriefDiagnosis(seen, advisor.advise());
+        rows.add(diagnosis.headline());
         var isYes =
                 hosts.size() == 1 && RebootGate.judge(hosts.getFirst(), seen).isYes();
-        return diagnosis.withRows(rows).judging(isYes);
+        return diagnosis.below(rows).judging(isYes);
     }
 
     /// Each verdict assumes that the other hosts stay up, so several are never a yes.

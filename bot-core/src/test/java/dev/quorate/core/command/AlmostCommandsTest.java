@@ -144,7 +144,7 @@ final class AlmostCommandsTest {
                                 + " why.");
         assertThat(GRAMMAR.help("replace").lines())
                 .contains("X is an IP address, a host name, a member's name or its hex id.");
-        assertThat(GRAMMAR.help("").lines())
+        assertThat(GRAMMAR.help("all").lines())
                 .contains("X is an IP address, a host name, a member's name or its hex id.");
         assertThat(GRAMMAR.help("health").lines()).hasSize(1);
     }

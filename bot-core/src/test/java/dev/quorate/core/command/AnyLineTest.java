@@ -94,7 +94,10 @@ class AnyLineTest {
             case ParsedCommand.Inquiry inquiry ->
                 Stream.concat(
                         inquiry.plan().stream(), inquiry.cluster().stream().map(ClusterName::value));
-            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _, ParsedCommand.MemberNeeded _ -> Stream.of();
+            case ParsedCommand.NotUnderstood _,
+                    ParsedCommand.Objection _,
+                    ParsedCommand.MemberNeeded _,
+                    ParsedCommand.Unsure _ -> Stream.of();
         };
     }
 

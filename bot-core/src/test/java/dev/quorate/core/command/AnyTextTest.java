@@ -56,6 +56,7 @@ final class AnyTextTest {
                                 ParsedCommand.Inquiry.class,
                                 ParsedCommand.MemberNeeded.class,
                                 ParsedCommand.Objection.class,
+                                ParsedCommand.Unsure.class,
                                 ParsedCommand.NotUnderstood.class);
             }
         }
@@ -87,14 +88,6 @@ final class AnyTextTest {
                             () -> assertThat(meaning(PasswordMasker.mask(text))).isNotNull());
                     assertThat(took).as(piece).isLessThan(Duration.ofSeconds(2));
                 });
-    }
-
-    @Test
-    void in_a_room_with_two_clusters_a_guess_is_admitted_before_the_cluster_is_asked_for() {
-        assertThat(meaning("my laptop is slow"))
-                .isInstanceOfSatisfying(
-                        ParsedCommand.NotUnderstood.class,
-                        no -> assertThat(no.refusal().why()).isEqualTo("I did not understand that."));
     }
 
     @Test

@@ -48,7 +48,7 @@ class GrammarTest {
     /// Returns each help line with its slots filled. An optional slot is filled once and omitted once.
     static Stream<String> phrases() {
         return grammar()
-                .help("")
+                .help("all")
                 .lines()
                 .filter(line -> line.contains("  "))
                 .map(line -> line.substring(0, line.indexOf("  ")))
@@ -83,6 +83,7 @@ class GrammarTest {
                         .distinct())
                 .containsExactlyInAnyOrder(
                         "changes",
+                        "setting",
                         "replace",
                         "move",
                         "preview",

@@ -164,7 +164,7 @@ final class DiscordStoryTest {
     @Test
     @Tag("slow")
     void all_of_help_fits_into_a_private_answer() {
-        stage.person(BOB).commands(OPS, "quorate help").awaitAnswer();
+        stage.person(BOB).commands(OPS, "quorate help", "command", "all").awaitAnswer();
 
         Await.until("the help", () -> stage.discord().whispers(OPS).toString().contains("restore cluster"));
         assertThat(stage.discord().whispers(OPS).toString()).doesNotContain("answer.txt");

@@ -83,7 +83,10 @@ final class ObjectionsTest {
         var plan = room.plan();
         for (var words : List.of("10.0.1.2 belongs to Maria", "node2 is not yours")) {
             assertThat(room.reply("bob", words).text())
-                    .contains("I did not understand that.", "`deny " + plan + " because ...`");
+                    .contains(
+                            "I am not sure what you mean.",
+                            "does not stop a run or deny a plan",
+                            "`deny " + plan + " because ...`");
         }
         assertThat(room.reply("bob", "node2 does not start").text()).startsWith("prod-eu ");
         assertThat(room.reply("bob", "wait, is etcd ok?").text()).startsWith("prod-eu ");

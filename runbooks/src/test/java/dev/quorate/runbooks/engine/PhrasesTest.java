@@ -14,6 +14,7 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
+import dev.quorate.core.question.SettingQuestion;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
 import java.io.IOException;
@@ -70,12 +71,17 @@ final class PhrasesTest {
                         + (clusterQuestion.question() instanceof ChangesQuestion changes
                                 ? " " + changes.arguments()
                                 : "")
+                        + (clusterQuestion.question() instanceof SettingQuestion setting
+                                ? " " + setting.arguments()
+                                : "")
                         + clusterQuestion.member().map(member -> " " + member).orElse("")
                         + (clusterQuestion.question() instanceof PrefacedQuestion prefaced
                                 ? ", after: " + prefaced.firstLine().apply(SEEN)
                                 : "");
             case ParsedCommand.Inquiry inquiry ->
-                (inquiry.topic() == Topic.STATE ? "answers diagnose" : "answers by the situation: " + inquiry.topic())
+                (inquiry.topic() == Topic.STATE
+                                ? "answers diagnose"
+                                : "answers " + inquiry.topic().command())
                         + inquiry.members().stream().map(member -> " " + member).collect(Collectors.joining())
                         + (inquiry.steps().isEmpty() ? "" : " " + inquiry.steps())
                         + inquiry.paste()
@@ -86,6 +92,7 @@ final class PhrasesTest {
                                                         .map(ClientError::name)
                                                         .toList())
                                 .orElse("");
+            case ParsedCommand.Unsure unsure -> "is not sure, and offers " + unsure.candidates();
             case ParsedCommand.MemberNeeded needed -> "asks which member, for " + needed.verb();
             case ParsedCommand.Objection objection ->
                 "objects"

@@ -70,6 +70,12 @@ final class SituationsTest {
         matchGolden(
                 "beside-a-plan",
                 "explain",
+                "explain all",
+                "help",
+                "who can approve this",
+                "take a backup first",
+                "give me the etcdctl commands, I'll run them by hand",
+                "what colour is the sky?",
                 "what does step 3 do",
                 "explain step 6",
                 "explain step 99",
@@ -216,7 +222,7 @@ final class SituationsTest {
     }
 
     @Test
-    void the_paragraph_that_was_asked_for_comes_first() throws InterruptedException {
+    void a_question_gets_only_the_paragraph_that_it_asks_for() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         bot.plan(REPLACE);
         var paragraphs = Map.of(
@@ -237,13 +243,16 @@ final class SituationsTest {
                 "what happens to the old data dir",
                 "Old data: ",
                 "what am I approving",
-                "What it does: ",
+                "Why: ",
                 "who are we waiting on",
                 "Approval: ");
         for (var asked : paragraphs.entrySet()) {
             assertThat(ask(asked.getKey()).replaceFirst(".*\n", ""))
                     .as(asked.getKey())
-                    .startsWith(asked.getValue());
+                    .startsWith(asked.getValue())
+                    .doesNotContain(paragraphs.values().stream()
+                            .filter(label -> !label.equals(asked.getValue()))
+                            .toList());
         }
         assertThat(bot.answer("alice", "am I allowed to sign off on my own plan"))
                 .contains("(not alice)");
@@ -252,9 +261,8 @@ final class SituationsTest {
                 .contains("only as a new one");
         assertThat(ask("can we abort the run halfway").lines().limit(2)).anyMatch(line -> line.startsWith("Undo: "));
         assertThat(ask("wait is it already running?")).contains("waits for approval", "still matches the cluster");
-        assertThat(ask("what colour is the sky?"))
-                .startsWith("I am not sure what you are asking")
-                .contains("Worst case: ");
+        assertThat(ask("what colour is the sky?")).contains("I am not sure what you mean", "`explain ");
+        assertThat(ask("explain all")).contains(paragraphs.values());
         assertThat(bot.record()).hasSize(1);
     }
 
@@ -316,19 +324,26 @@ final class SituationsTest {
         bot.cluster.kill(2);
         bot.runs(REPLACE);
         bot.awaits(RunState.DONE);
-        var phrases = List.of(
+        var lines = Map.of(
                 "how long were we degraded",
+                "Impact: ",
                 "can I delete the old data dir on node2?",
+                "member.quorate-",
                 "who approved that",
-                "brief",
+                "bob approved it",
                 "were customers affected?",
+                "Impact: ",
                 "three sentences for leadership pls",
-                "recap pls");
-        for (var words : phrases) {
-            assertThat(ask(words)).as(words).contains("Cause: ", "bob approved it", "member.quorate-");
+                "Cause: ",
+                "recap pls",
+                "bob approved it");
+        for (var asked : lines.entrySet()) {
+            assertThat(ask(asked.getKey())).as(asked.getKey()).contains(asked.getValue(), "`brief`");
         }
+        assertThat(ask("brief")).contains(lines.values());
+        assertThat(ask("is etcd ok?")).contains("Left to do: ");
         bot.clock.advance(Duration.ofDays(3));
-        assertThat(ask("is etcd ok?")).doesNotContain("Cause: ");
+        assertThat(ask("is etcd ok?")).doesNotContain("Left to do: ");
         assertThat(ask("what was the root cause")).contains("Cause: ");
     }
 

@@ -54,7 +54,7 @@ final class TiredWordsTest {
         "snapshot, Save and verify a snapshot",
         "defrag, the cluster cannot afford to lose one",
         "restart, Ask `replace member 10.0.1.2`",
-        "help, say `diagnose`",
+        "help, `replace member 10.0.1.2`",
         "help me, 10.0.1.2",
         "replace member 10.0.1.2 its disk won't spin, `replace member 10.0.1.2 because its disk won't spin`",
         "stop?, No run is under way",
@@ -74,12 +74,6 @@ final class TiredWordsTest {
         var plan = bot.plan("replace member 10.0.1.2 because it died");
         assertThat(bot.refusal("bob", typed)).contains("`" + verb + " " + plan);
         assertThat(bot.record()).hasSize(1);
-    }
-
-    @Test
-    void a_diagnosis_that_is_a_guess_says_so_first() throws InterruptedException {
-        assertThat(bot.answer("alice", "can you open a ticket for this"))
-                .startsWith("I did not understand that. Here is the state of the cluster.\n");
     }
 
     /// A script that asked for a plan and got none must not exit with 0, even if the cluster is healthy.

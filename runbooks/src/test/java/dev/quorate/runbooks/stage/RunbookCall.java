@@ -80,7 +80,7 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
                 new Ask.ForMembers(
                         Arrays.stream(word.split(",", -1)).map(Target::new).toList());
             case NAME, SNAPSHOT, KEYS -> new Ask.ForName(word);
-            case MEMBER, PERIOD, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP ->
+            case MEMBER, PERIOD, VALUE, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP ->
                 new Ask.ForMember(new Target(word));
         };
     }

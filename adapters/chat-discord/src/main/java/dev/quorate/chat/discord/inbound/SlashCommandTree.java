@@ -180,7 +180,7 @@ final class SlashCommandTree {
 
     private static boolean hasAutocomplete(Phrase.Kind kind) {
         return switch (kind) {
-            case NAME, REASON, STEP, PERIOD, KEYS -> false;
+            case NAME, REASON, STEP, PERIOD, VALUE, KEYS -> false;
             case MEMBER, MEMBERS, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, COMMAND, VERSION, TIME -> true;
         };
     }

@@ -366,7 +366,7 @@ final class DiscordListenerTest {
             case PLAN, RUN -> "7f3a91c2";
             case COMMAND -> "replace member 10.0.1.2";
             case REASON -> "its disk died";
-            case TIME, PERIOD -> "2h";
+            case TIME, PERIOD, VALUE -> "2h";
             case KEYS -> "/registry/";
             case STEP -> "3";
             case VERSION -> "3.6";

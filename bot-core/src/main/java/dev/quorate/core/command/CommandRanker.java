@@ -1,0 +1,223 @@
+package dev.quorate.core.command;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Ranks the commands by how well a message fits their names, their summaries and their [CommandExamples]. It has no
+/// rule for any one command.
+///
+/// A word weighs more the fewer commands use it, as in a search engine. A command scores the weight of its best example
+/// within one clause. That falls quickly with each word of the example that is missing, and rises for words that stand
+/// in the example's order. Any other word of the message that the command uses adds a little.
+final class CommandRanker {
+    private static final double MINOR_WEIGHT = 0.6;
+    private static final double UNKNOWN_WEIGHT = 2;
+    private static final double NEIGHBOR_BONUS = 0.8;
+    private static final double SYNONYM_FACTOR = 0.8;
+    private static final double OTHER_WORD_FACTOR = 0.15;
+
+    /// While a plan is open, most questions are about it.
+    private static final double OPEN_PLAN_FACTOR = 1.3;
+
+    /// For a clause that asks something or wants something done. The others mostly give the background.
+    private static final double REQUEST_FACTOR = 1.3;
+
+    private static final int MAX_WORDS_BETWEEN = 3;
+
+    private static final double ELSEWHERE_FACTOR = 0.6;
+    private static final int MIN_TYPO_LENGTH = 6;
+
+    private static final Comparator<Match> BY_FIT =
+            Comparator.comparing(Match::hasWholeExample).thenComparingDouble(Match::score);
+
+    private final List<Entry> entries;
+    private final Map<String, Long> commandsByWord;
+
+    /// A summary was not written to be matched, so it can bring an offer, but never an answer.
+    private record Example(List<String> words, boolean needsOpenPlan, boolean isSummary) {
+        static Example of(String phrase) {
+            var words = Stream.of(phrase.toLowerCase(Locale.ROOT).split("[^a-z0-9@#]+", -1))
+                    .filter(word -> !word.isEmpty() && !Synonyms.isArticle(word))
+                    .map(Synonyms::toSingular);
+            return new Example(words.toList(), phrase.startsWith("+"), false);
+        }
+
+        /// How many other words may stand between two of its own. Minor words alone are found in any long sentence.
+        int maxGap() {
+            return words.stream().allMatch(Synonyms::isMinor) ? 1 : MAX_WORDS_BETWEEN;
+        }
+
+        boolean hasMinorWord() {
+            return words.stream().anyMatch(Synonyms::isMinor);
+        }
+    }
+
+    private record Entry(CommandDefinition command, List<Example> examples, Set<String> vocabulary) {
+        /// Names such as `page` and `stop` are ordinary words, so examples replace a name of one word.
+        static Entry of(CommandDefinition command) {
+            var phrases = new ArrayList<>(CommandExamples.of(command).phrases());
+            if (phrases.isEmpty() || command.leadingWords().contains(" ")) {
+                phrases.add(command.leadingWords());
+            }
+            var summary = Example.of(command.summary().replace("'s", "")).words().stream()
+                    .filter(word -> !Synonyms.isMinor(word));
+            var examples = Stream.concat(
+                            phrases.stream().map(Example::of), Stream.of(new Example(summary.toList(), false, true)))
+                    .toList();
+            var words = examples.stream().flatMap(example -> example.words().stream());
+            return new Entry(command, examples, words.collect(Collectors.toSet()));
+        }
+    }
+
+    /// A word of the message. `forms` are the words of examples that it can stand for, each with how well it does.
+    private record Word(String text, Map<String, Double> forms, double weight) {
+        boolean isIn(Collection<String> words) {
+            return forms.keySet().stream().anyMatch(words::contains);
+        }
+
+        /// Anything may be called broken, as in `replace the dead member`.
+        boolean isForeignTo(Entry entry) {
+            return weight > MINOR_WEIGHT && !forms.containsKey("trouble") && !isIn(entry.vocabulary());
+        }
+    }
+
+    /// - `clause`: the one that fits best
+    /// - `words`: those of its words that the example has
+    /// - `foreign`: those that bring in another subject
+    /// - `hasWholeExample`: whether that clause has every word of the example
+    /// - `coverage`: the share of that clause that the command's words explain, from 0 to 1
+    record Match(
+            CommandDefinition command,
+            double score,
+            List<String> clause,
+            List<String> words,
+            List<String> foreign,
+            boolean hasWholeExample,
+            double coverage) {}
+
+    CommandRanker(List<CommandDefinition> commands) {
+        entries = commands.stream().map(Entry::of).toList();
+        commandsByWord = entries.stream()
+                .flatMap(entry -> entry.vocabulary().stream())
+                .collect(Collectors.groupingBy(word -> word, Collectors.counting()));
+    }
+
+    /// Returns one match for each command that shares a word with the clauses, the best first.
+    List<Match> rank(List<List<String>> clauses, boolean hasOpenPlan) {
+        var message = clauses.stream()
+                .map(clause -> clause.stream().map(this::toWord).toList())
+                .toList();
+        return entries.stream()
+                .flatMap(entry -> findBestMatch(entry, message, hasOpenPlan).stream())
+                .sorted(BY_FIT.reversed())
+                .toList();
+    }
+
+    private Optional<Match> findBestMatch(Entry entry, List<List<Word>> message, boolean hasOpenPlan) {
+        var shared = message.stream()
+                .flatMap(List::stream)
+                .filter(word -> word.isIn(entry.vocabulary()))
+                .distinct()
+                .toList();
+        return entry.examples().stream()
+                .filter(example -> hasOpenPlan || !example.needsOpenPlan())
+                .flatMap(example -> message.stream()
+                        .flatMap(clause -> IntStream.range(0, clause.size())
+                                .filter(start -> clause.get(start).isIn(example.words()))
+                                .mapToObj(start -> match(entry, example, clause, start, shared))))
+                .max(BY_FIT);
+    }
+
+    private Match match(Entry entry, Example example, List<Word> clause, int start, List<Word> shared) {
+        var places = new ArrayList<Integer>();
+        var score = 0.0;
+        for (var wanted : example.words()) {
+            var next = places.isEmpty() ? start : places.getLast() + 1;
+            var near = findWord(wanted, clause, next, next + example.maxGap() + 1, places);
+            // A minor word means nothing outside its place.
+            var found = near.isPresent() || example.hasMinorWord()
+                    ? near
+                    : findWord(wanted, clause, 0, clause.size(), places);
+            if (found.isPresent()) {
+                var at = found.getAsInt();
+                score += clause.get(at).forms().getOrDefault(wanted, 0.0)
+                        * weigh(wanted)
+                        * (near.isPresent() ? 1 : ELSEWHERE_FACTOR);
+                score += at == next && !places.isEmpty() ? NEIGHBOR_BONUS : 0;
+                places.add(at);
+            }
+        }
+        score *= Math.pow((double) places.size() / example.words().size(), 2);
+        score *= example.needsOpenPlan() ? OPEN_PLAN_FACTOR : 1;
+        score *= !entry.command().isQuestion()
+                        || Synonyms.beginsQuestion(clause.getFirst().text())
+                ? REQUEST_FACTOR
+                : 1;
+        score += OTHER_WORD_FACTOR * sumWeights(shared);
+        var foreign = clause.stream().filter(word -> word.isForeignTo(entry)).toList();
+        return new Match(
+                entry.command(),
+                score,
+                clause.stream().map(Word::text).toList(),
+                places.stream().map(at -> clause.get(at).text()).toList(),
+                foreign.stream().map(Word::text).toList(),
+                places.size() == example.words().size() && !example.isSummary(),
+                1 - sumWeights(foreign) / sumWeights(clause));
+    }
+
+    private static OptionalInt findWord(String wanted, List<Word> clause, int from, int to, List<Integer> taken) {
+        return IntStream.range(from, Math.min(to, clause.size()))
+                .filter(at -> clause.get(at).forms().containsKey(wanted) && !taken.contains(at))
+                .findFirst();
+    }
+
+    private static double sumWeights(List<Word> words) {
+        return words.stream().mapToDouble(Word::weight).sum();
+    }
+
+    private double weigh(String word) {
+        if (Synonyms.isMinor(word)) {
+            return MINOR_WEIGHT;
+        }
+        var commands = commandsByWord.get(word);
+        return commands == null ? UNKNOWN_WEIGHT : Math.log(1 + (double) entries.size() / commands);
+    }
+
+    /// The past tense is not reduced to its verb, because `somebody removed node3` asks for no removal.
+    private Word toWord(String text) {
+        if (text.startsWith("@")) {
+            return new Word(text, Map.of("@", 1.0, "member", 1.0), MINOR_WEIGHT);
+        }
+        var word = Sentence.isVersion(text) ? "#" : Synonyms.toSingular(text);
+        var forms = new HashMap<String, Double>();
+        var isKnown = commandsByWord.containsKey(word) || Synonyms.isMinor(word);
+        if (Synonyms.contains(text) || text.endsWith("ed") || !isKnown) {
+            Synonyms.findTerm(text)
+                    .filter(term -> !term.equals("on"))
+                    .ifPresent(term -> forms.put(Synonyms.toSingular(term), SYNONYM_FACTOR));
+        }
+        if (word.endsWith("ing") && !Synonyms.contains(word)) {
+            Synonyms.listStems(word).forEach(stem -> forms.put(stem, SYNONYM_FACTOR));
+        }
+        if (!isKnown && forms.isEmpty() && word.length() >= MIN_TYPO_LENGTH) {
+            commandsByWord.keySet().stream()
+                    .filter(known -> !Synonyms.contains(known)
+                            && known.charAt(0) == word.charAt(0)
+                            && TypoMatcher.isTypo(word, known))
+                    .forEach(known -> forms.put(known, SYNONYM_FACTOR));
+        }
+        forms.put(word, 1.0);
+        return new Word(text, forms, weigh(word));
+    }
+}
