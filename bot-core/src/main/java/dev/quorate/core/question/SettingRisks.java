@@ -90,7 +90,8 @@ record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
                     && hosts.stream().allMatch(host -> otherTiming(host).isKnown());
             return isChecked
                     ? Optional.empty()
-                    : Optional.of("etcd starts only if election-timeout is at least 5 times heartbeat-interval.");
+                    : Optional.of("Check first that election-timeout (1000 ms by default) will be at least 5 times"
+                            + " heartbeat-interval (100 ms by default). Otherwise etcd does not start.");
         }
         if (flag.equals("unsafe-no-fsync") && !SettingValues.isFalse(value)) {
             return Optional.of("Without fsync, a power failure loses writes, and can corrupt the data.");

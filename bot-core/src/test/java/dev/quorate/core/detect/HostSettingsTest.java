@@ -79,6 +79,17 @@ final class HostSettingsTest {
     }
 
     @Test
+    void a_drop_in_below_run_does_not_override_the_new_line() {
+        var temporary = "/run/systemd/system/etcd.service.d/90-late.conf";
+        defineVariable("ETCD_DEBUG", DROP_IN, 2);
+        defineVariable("ETCD_NAME", temporary, 3);
+
+        assertThat(set("name"))
+                .startsWith("remove ETCD_NAME from " + temporary + " (line 3), and add")
+                .endsWith(DROP_IN + RELOAD);
+    }
+
+    @Test
     void a_container_does_not_get_the_variables_of_its_unit() {
         environmentFiles = List.of("/etc/unit.env");
         lines.add(new SettingLine("ExecStart=", DROP_IN, 3));

@@ -77,6 +77,14 @@ public record SettingPlace(String name, Syntax syntax, List<Spot> definitions, S
                 ? "set `" + syntax.assignment.formatted(key, value) + "`"
                         + (block.isEmpty() ? "" : " below `" + block + ":`") + describeIn(target)
                 : "add " + syntax.addition.formatted(key, value, target.file(), block);
+        // Another drop-in or an environment file could override a new `Environment=`. The unit's own file cannot.
+        var rivals = definitions.stream()
+                .filter(spot -> !spot.file().endsWith(".service"))
+                .map(Spot::describe)
+                .toList();
+        if (!rivals.isEmpty() && (syntax == Syntax.UNIT_VARIABLE || syntax == Syntax.OVERRIDE_VARIABLE)) {
+            words = "remove " + name + " from " + Amounts.list(rivals) + ", and " + words;
+        }
         return new SettingEdit(words, List.of(target));
     }
 
