@@ -143,7 +143,13 @@ restore_while_serving() {
   await is_plain_writable
   await is_writable 7
   await is_read_only 8
-  [[ $(patronictl show-config paused) != *pause* ]] || wrong "the pause has outlived the restore."
+  await has_pause_ended
+}
+
+# patronictl can fail in the first seconds of a restored cluster, which still reports the version 3.0.
+has_pause_ended() {
+  local settings
+  settings=$(patronictl show-config paused 2>/dev/null) && [[ $settings == *ttl* && $settings != *pause* ]]
 }
 
 restore_after_lost_quorum() {
