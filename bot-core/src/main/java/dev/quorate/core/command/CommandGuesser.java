@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.command.CommandRanker.Match;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HealthQuestion;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Turns the ranking of a message into a reply. A clear winner is answered if it is a question, and otherwise shown
 /// for the person to send. Without one, the likeliest commands are offered.
@@ -24,26 +26,30 @@ final class CommandGuesser {
     private static final Set<String> CIRCUMSTANCES =
             Set.of("before", "after", "while", "since", "then", "for", "as", "tonight", "today");
 
-    /// The last offer is left to the situation.
-    private static final int MAX_WEAK_CANDIDATES = 2;
+    private static final int MAX_ALTERNATIVES = 2;
+
+    /// No command leaves a host out, as `defrag all but node1` would need.
+    private static final String EXCEPTION = "except|apart|other than|all (?:members )?@\\d+";
 
     /// With these words, somebody speaks about a change and does not ask for it.
     private static final Pattern DELIBERATION = Sentence.wholeWords(
-            "should|^(?:whats?|is(?! it possible)|are|was|did|does|who|do (?:i|we)|(?:would|will)(?! you))|if|why|how"
-                    + " (?:long|often)|when");
+            "should|^(?:whats?|is(?! (?:it )?possible)|are|was|did|does|who|do (?:i|we)|(?:would|will)(?!"
+                    + " you))|if|why|how (?:long|often)|when|will be|might be|or");
 
     private final Sentence sentence;
     private final FreeTextReplies replies;
     private final SlotFiller slots;
     private final boolean hasOpenRun;
-    private final List<CommandRanker.Match> all;
+    private final boolean isOneQuestion;
+    private final List<Match> all;
 
     /// Those that may be offered.
-    private final List<CommandRanker.Match> ranked;
+    private final List<Match> ranked;
 
-    CommandGuesser(Sentence sentence, FreeTextReplies replies) {
-        this.sentence = sentence;
-        this.replies = replies;
+    CommandGuesser(InquiryMatcher message) {
+        sentence = message.sentence();
+        replies = message.replies();
+        isOneQuestion = message.text().endsWith("?") && sentence.words().size() == 1;
         slots = new SlotFiller(sentence);
         hasOpenRun = replies.known().hasOpenRun().getAsBoolean();
         all = replies.grammar().ranker().rank(sentence.words(), hasOpenRun);
@@ -53,26 +59,41 @@ final class CommandGuesser {
                 .toList();
     }
 
-    private boolean mayBeMeant(CommandRanker.Match match) {
-        if (!match.command().isPlan()) {
-            return match.hasWholeExample() || match.command().isQuestion();
+    /// One telling word is enough to offer a question. A plan needs two, and a whole example if it names a member.
+    private boolean mayBeMeant(Match match) {
+        var command = match.command();
+        if (command.isQuestion()) {
+            return match.hasWholeExample() || countTellingWords(match) > 0;
         }
-        if (!match.hasWholeExample()) {
-            return !match.command().namesMember()
-                    && match.words().stream()
-                                    .filter(word -> !Synonyms.isMinor(word))
-                                    .count()
-                            > 1
-                    && !hasTerm(match, "not");
-        }
-        return !hasTerm(match, "not")
-                && slots.fill(match).usesAllHosts()
-                && !hasForeignObject(match, CIRCUMSTANCES::contains);
+        var isNegated = match.clause().stream()
+                .anyMatch(word -> Synonyms.isTerm(word, "not") && !match.words().contains(word));
+        var isRuledOut = isChange(command) && (sentence.hasTerm(EXCEPTION) || isOverruledByUnmute(match));
+        var hasOtherObject = command.isPlan()
+                && (!slots.fill(match).usesAllHosts() || hasForeignObject(match, CIRCUMSTANCES::contains));
+        var fits =
+                match.hasWholeExample() || (command.isPlan() && !command.namesMember() && countTellingWords(match) > 1);
+        return fits && !isNegated && !isRuledOut && !hasOtherObject;
+    }
+
+    private static long countTellingWords(Match match) {
+        return match.words().stream().filter(word -> !Synonyms.isMinor(word)).count();
+    }
+
+    /// `remove the mute on node2` has all the words of its opposite, and of a removal.
+    private boolean isOverruledByUnmute(Match match) {
+        return all.stream()
+                .filter(other -> other.hasWholeExample()
+                        && other.command().leadingWords().equals("quiet off"))
+                .anyMatch(unmute -> !unmute.equals(match) && unmute.clause().equals(match.clause()));
     }
 
     /// `replace the disk on node2` and `the disk on node2 needs replacing` are not about the member.
-    private static boolean hasForeignObject(CommandRanker.Match match, Predicate<String> endsObject) {
-        var isSubject = match.words().getFirst().startsWith("@");
+    private static boolean hasForeignObject(Match match, Predicate<String> endsObject) {
+        var isSubject = match
+                .clause()
+                .subList(0, match.clause().indexOf(match.words().getFirst()) + 1)
+                .stream()
+                .anyMatch(Sentence::isHost);
         return match.command().namesMember()
                 && match.clause().stream()
                         .dropWhile(word -> !isSubject && !match.words().contains(word))
@@ -80,8 +101,7 @@ final class CommandGuesser {
                         .anyMatch(match.foreign()::contains);
     }
 
-    private boolean isOnlySpokenOf(CommandRanker.Match match) {
-
+    private boolean isOnlySpokenOf(Match match) {
         var words = sentence.typed().size() == 1 ? sentence.typed().getFirst() : String.join(" ", match.clause());
         return isChange(match.command()) && DELIBERATION.matcher(words).find();
     }
@@ -90,7 +110,7 @@ final class CommandGuesser {
         return command.isPlan() || command.meaning() instanceof CommandDefinition.Quiet;
     }
 
-    private static boolean hasTerm(CommandRanker.Match match, String term) {
+    private static boolean hasTerm(Match match, String term) {
         return match.clause().stream().anyMatch(word -> Synonyms.isTerm(word, term));
     }
 
@@ -115,22 +135,21 @@ final class CommandGuesser {
 
     /// Whether the best match is what a complaint asks for: `logs of node2, it is down`. In `we took a backup and now
     /// kubectl takes ages`, nobody asks for the backups.
-    private static boolean isAskedFor(CommandRanker.Match best) {
+    private boolean isAskedFor(Match best) {
         var first = best.clause().getFirst();
-        return !best.command().isQuestion()
-                || best.words().size() > 2
-                || Synonyms.beginsQuestion(first)
-                || Synonyms.isTerm(first, "show")
-                || (best.words().contains(first)
-                        && !hasTerm(best, "not")
-                        && (Synonyms.isTerm(first, "logs") || (best.foreign().isEmpty() && !hasTerm(best, "trouble"))));
+        var isRequest =
+                !best.command().isQuestion() || Synonyms.beginsQuestion(first) || Synonyms.isTerm(first, "show");
+        var beginsWithSubject = best.words().contains(first) && !hasTerm(best, "not");
+        var saysNoMore = best.foreign().isEmpty() && !hasTerm(best, "trouble");
+        return isRequest
+                || best.words().size() > (isOneQuestion ? 1 : 2)
+                || (beginsWithSubject && (saysNoMore || Synonyms.isTerm(first, "logs")));
     }
 
-    private boolean isGood(CommandRanker.Match match) {
+    private boolean isConvincing(Match match) {
+        var outweighsRest = match.words().size() >= Math.max(2, match.foreign().size());
         return match.hasWholeExample()
-                && (match.coverage() >= MIN_COVERAGE
-                        || (match.words().size() > 1
-                                && match.foreign().size() <= match.words().size()))
+                && (match.coverage() >= MIN_COVERAGE || outweighsRest)
                 && (isAskedFor(match) || !new ComplaintMatcher(sentence).isComplaint());
     }
 
@@ -144,52 +163,56 @@ final class CommandGuesser {
 
     /// Returns the reply for the clear winner, if there is one and it passes the test.
     Optional<ParsedCommand> findSure(Predicate<CommandDefinition> test) {
-        if (ranked.isEmpty()
-                || !isGood(ranked.getFirst())
-                || !test.test(ranked.getFirst().command())) {
-            return Optional.empty();
-        }
-        var best = ranked.getFirst();
-        var hasRival = ranked.stream().skip(1).anyMatch(other -> isRival(other, best));
-        return hasRival || isOnlySpokenOf(best) ? Optional.empty() : Optional.of(reply(best));
+        return ranked.stream()
+                .findFirst()
+                .filter(best -> test.test(best.command()) && isConvincing(best) && !isOnlySpokenOf(best))
+                .filter(best -> listOtherReadings(best).noneMatch(other -> isRival(other, best)))
+                .map(this::reply);
     }
 
-    /// An explanation offers the next best questions itself. Of two changes, as in `kick node2 and add it again`, one
-    /// alone is never what was meant.
-    private boolean isRival(CommandRanker.Match other, CommandRanker.Match best) {
-        if (!other.hasWholeExample()
-                || isOnlySpokenOf(other)
-                || best.words().containsAll(other.words())
-                || best.command().verb().equals(other.command().verb())
-                || isAboutState(other.command())
-                || best.command().meaning() instanceof CommandDefinition.Preview
-                || (best.command().meaning() instanceof CommandDefinition.Explain
-                        && other.command().isQuestion())) {
-            return false;
-        }
-        var isSecondRequest = isChange(other.command())
-                && (best.command().isQuestion()
-                        ? isGood(other) && !other.clause().equals(best.clause())
-                        : best.command().namesMember() && other.command().namesMember());
-        return isSecondRequest || other.score() * CLEAR_LEAD > best.score();
+    /// Returns the matches that account for a word which the best one leaves over.
+    private Stream<Match> listOtherReadings(Match best) {
+        return ranked.stream()
+                .filter(other -> other.hasWholeExample()
+                        && !isOnlySpokenOf(other)
+                        && !best.words().containsAll(other.words()));
     }
 
+    private boolean isRival(Match other, Match best) {
+        return !covers(best.command(), other.command())
+                && (other.score() * CLEAR_LEAD > best.score() || isSecondRequest(other, best));
+    }
+
+    /// Whether the reply for the best command makes the other needless. An explanation offers other questions itself.
+    private static boolean covers(CommandDefinition best, CommandDefinition other) {
+        return best.verb().equals(other.verb())
+                || isAboutState(other)
+                || best.meaning() instanceof CommandDefinition.Preview
+                || (best.meaning() instanceof CommandDefinition.Explain && other.isQuestion());
+    }
+
+    /// Of two requests, as in `kick node2 and add it again`, one alone is never what was meant.
+    private boolean isSecondRequest(Match other, Match best) {
+        if (best.command().isPlan()) {
+            return other.command().isPlan()
+                    && other.words().stream().filter(best.words()::contains).allMatch(Sentence::isHost);
+        }
+        return !isChange(best.command())
+                && isChange(other.command())
+                && isConvincing(other)
+                && !other.clause().equals(best.clause());
+    }
+
+    /// What the situation suggests is likelier than a second command that shares only one word.
     ParsedCommand offerLikeliest(boolean mayObject) {
-        return new ParsedCommand.Unsure(sentence.cluster(), sentence.members(), listCandidates(ranked), mayObject);
+        var candidates = ranked.stream()
+                .filter(match ->
+                        match.hasWholeExample() || countTellingWords(match) > 1 || match.equals(ranked.getFirst()))
+                .map(match -> slots.fill(match).text());
+        return new ParsedCommand.Unsure(sentence.cluster(), sentence.members(), candidates.toList(), mayObject);
     }
 
-    private List<String> listCandidates(List<CommandRanker.Match> matches) {
-        return matches.stream()
-                .limit(Math.max(
-                        MAX_WEAK_CANDIDATES,
-                        matches.stream()
-                                .filter(CommandRanker.Match::hasWholeExample)
-                                .count()))
-                .map(match -> slots.fill(match).text())
-                .toList();
-    }
-
-    private ParsedCommand reply(CommandRanker.Match match) {
+    private ParsedCommand reply(Match match) {
         var command = match.command();
         var filled = slots.fill(match);
         return switch (command.meaning()) {
@@ -218,34 +241,23 @@ final class CommandGuesser {
         if (topic == Topic.COMMANDS && mentioned.isPresent()) {
             return replies.offerCommand("preview " + mentioned.get());
         }
-        var others = ranked.stream()
-                .skip(1)
-                .filter(match ->
-                        match.command().isQuestion() && slots.fill(match).isComplete())
-                .filter(match ->
-                        match.hasWholeExample() && !ranked.getFirst().words().containsAll(match.words()))
-                .filter(match -> !match.command().leadingWords().equals(topic.command()))
-                .limit(MAX_WEAK_CANDIDATES)
+        var others = listOtherReadings(ranked.getFirst())
+                .filter(match -> match.command().isQuestion())
+                .map(slots::fill)
+                .filter(filled -> filled.isComplete() && !filled.text().equals(topic.command()))
+                .map(SlotFiller.Filled::text)
+                .limit(MAX_ALTERNATIVES)
                 .toList();
         // The harmlessness of another plan must not pass for that of a restore.
         var isOfRestore = topic.isAnsweredByPlan() && sentence.hasTerm("restore");
-        return sentence.inquire(topic)
-                .withGuess(new ParsedCommand.Guess(mentioned, isOfRestore, listCandidates(others)));
+        return sentence.inquire(topic).withGuess(new ParsedCommand.Guess(mentioned, isOfRestore, others));
     }
 
     /// Finds a change that is only spoken of, in any form of its verb: `if we replaced node2`.
     Optional<String> findMentionedPlan() {
-        var clauses = sentence.words().stream()
-                .map(clause -> clause.stream()
-                        .map(word -> Synonyms.listStems(word).stream()
-                                .filter(Synonyms::contains)
-                                .findFirst()
-                                .orElse(word))
-                        .toList())
-                .toList();
-        return replies.grammar().ranker().rank(clauses, false).stream()
+        return replies.grammar().ranker().rankMentions(sentence.words()).stream()
                 .filter(match -> match.command().isPlan() && match.hasWholeExample())
-                .filter(match -> !hasForeignObject(match, word -> word.startsWith("@")))
+                .filter(match -> !hasForeignObject(match, Sentence::isHost))
                 .limit(1)
                 .map(slots::fill)
                 .filter(filled -> filled.isComplete() && filled.usesAllHosts())

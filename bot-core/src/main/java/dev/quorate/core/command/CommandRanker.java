@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,21 +46,24 @@ final class CommandRanker {
     private final Map<String, Long> commandsByWord;
 
     /// A summary was not written to be matched, so it can bring an offer, but never an answer.
-    private record Example(List<String> words, boolean needsOpenPlan, boolean isSummary) {
+    /// Each of the `parts` has the words that may stand in that place.
+    private record Example(List<List<String>> parts, boolean needsOpenPlan, boolean isSummary) {
         static Example of(String phrase) {
-            var words = Stream.of(phrase.toLowerCase(Locale.ROOT).split("[^a-z0-9@#]+", -1))
-                    .filter(word -> !word.isEmpty() && !Synonyms.isArticle(word))
-                    .map(Synonyms::toSingular);
-            return new Example(words.toList(), phrase.startsWith("+"), false);
+            var parts = Stream.of(phrase.toLowerCase(Locale.ROOT).split("[^a-z0-9@#|]+", -1))
+                    .filter(part -> !part.isEmpty() && !Synonyms.isArticle(part))
+                    .map(part -> Stream.of(part.split("\\|", 0))
+                            .map(Synonyms::toSingular)
+                            .toList());
+            return new Example(parts.toList(), phrase.startsWith("+"), false);
+        }
+
+        Stream<String> words() {
+            return parts.stream().flatMap(List::stream);
         }
 
         /// How many other words may stand between two of its own. Minor words alone are found in any long sentence.
         int maxGap() {
-            return words.stream().allMatch(Synonyms::isMinor) ? 1 : MAX_WORDS_BETWEEN;
-        }
-
-        boolean hasMinorWord() {
-            return words.stream().anyMatch(Synonyms::isMinor);
+            return words().allMatch(Synonyms::isMinor) ? 1 : MAX_WORDS_BETWEEN;
         }
     }
 
@@ -70,12 +74,12 @@ final class CommandRanker {
             if (phrases.isEmpty() || command.leadingWords().contains(" ")) {
                 phrases.add(command.leadingWords());
             }
-            var summary = Example.of(command.summary().replace("'s", "")).words().stream()
-                    .filter(word -> !Synonyms.isMinor(word));
+            var summary = Example.of(command.summary().replace("'s", "")).parts().stream()
+                    .filter(part -> !Synonyms.isMinor(part.getFirst()));
             var examples = Stream.concat(
                             phrases.stream().map(Example::of), Stream.of(new Example(summary.toList(), false, true)))
                     .toList();
-            var words = examples.stream().flatMap(example -> example.words().stream());
+            var words = examples.stream().flatMap(Example::words);
             return new Entry(command, examples, words.collect(Collectors.toSet()));
         }
     }
@@ -114,12 +118,23 @@ final class CommandRanker {
     }
 
     /// Returns one match for each command that shares a word with the clauses, the best first.
+    /// Only a question fits a verb in the past tense: `somebody removed node3` asks for no removal.
     List<Match> rank(List<List<String>> clauses, boolean hasOpenPlan) {
-        var message = clauses.stream()
-                .map(clause -> clause.stream().map(this::toWord).toList())
-                .toList();
+        var present = toWords(clauses, ".*ing");
+        var anyTense = toWords(clauses, ".*(?:ing|ed)");
+        return rankEach(entry -> findBestMatch(entry, entry.command().isQuestion() ? anyTense : present, hasOpenPlan));
+    }
+
+    /// Ranks the commands that are spoken of, in any form of their verbs: `if we replaced node2`.
+    List<Match> rankMentions(List<List<String>> clauses) {
+        var message = toWords(clauses, ".*(?:ing|ed|ment|al)");
+        return rankEach(entry -> findBestMatch(entry, message, false));
+    }
+
+    private List<Match> rankEach(Function<Entry, Optional<Match>> match) {
         return entries.stream()
-                .flatMap(entry -> findBestMatch(entry, message, hasOpenPlan).stream())
+                .map(match)
+                .flatMap(Optional::stream)
                 .sorted(BY_FIT.reversed())
                 .toList();
     }
@@ -134,7 +149,7 @@ final class CommandRanker {
                 .filter(example -> hasOpenPlan || !example.needsOpenPlan())
                 .flatMap(example -> message.stream()
                         .flatMap(clause -> IntStream.range(0, clause.size())
-                                .filter(start -> clause.get(start).isIn(example.words()))
+                                .filter(start -> example.parts().stream().anyMatch(clause.get(start)::isIn))
                                 .mapToObj(start -> match(entry, example, clause, start, shared))))
                 .max(BY_FIT);
     }
@@ -142,23 +157,21 @@ final class CommandRanker {
     private Match match(Entry entry, Example example, List<Word> clause, int start, List<Word> shared) {
         var places = new ArrayList<Integer>();
         var score = 0.0;
-        for (var wanted : example.words()) {
+        for (var wanted : example.parts()) {
             var next = places.isEmpty() ? start : places.getLast() + 1;
             var near = findWord(wanted, clause, next, next + example.maxGap() + 1, places);
             // A minor word means nothing outside its place.
-            var found = near.isPresent() || example.hasMinorWord()
+            var found = near.isPresent() || example.words().anyMatch(Synonyms::isMinor)
                     ? near
                     : findWord(wanted, clause, 0, clause.size(), places);
             if (found.isPresent()) {
                 var at = found.getAsInt();
-                score += clause.get(at).forms().getOrDefault(wanted, 0.0)
-                        * weigh(wanted)
-                        * (near.isPresent() ? 1 : ELSEWHERE_FACTOR);
+                score += weighFit(clause.get(at), wanted) * (near.isPresent() ? 1 : ELSEWHERE_FACTOR);
                 score += at == next && !places.isEmpty() ? NEIGHBOR_BONUS : 0;
                 places.add(at);
             }
         }
-        score *= Math.pow((double) places.size() / example.words().size(), 2);
+        score *= Math.pow((double) places.size() / example.parts().size(), 2);
         score *= example.needsOpenPlan() ? OPEN_PLAN_FACTOR : 1;
         score *= !entry.command().isQuestion()
                         || Synonyms.beginsQuestion(clause.getFirst().text())
@@ -172,18 +185,24 @@ final class CommandRanker {
                 clause.stream().map(Word::text).toList(),
                 places.stream().map(at -> clause.get(at).text()).toList(),
                 foreign.stream().map(Word::text).toList(),
-                places.size() == example.words().size() && !example.isSummary(),
+                places.size() == example.parts().size() && !example.isSummary(),
                 1 - sumWeights(foreign) / sumWeights(clause));
     }
 
-    private static OptionalInt findWord(String wanted, List<Word> clause, int from, int to, List<Integer> taken) {
+    private static OptionalInt findWord(List<String> wanted, List<Word> clause, int from, int to, List<Integer> taken) {
         return IntStream.range(from, Math.min(to, clause.size()))
-                .filter(at -> clause.get(at).forms().containsKey(wanted) && !taken.contains(at))
+                .filter(at -> clause.get(at).isIn(wanted) && !taken.contains(at))
                 .findFirst();
     }
 
     private static double sumWeights(List<Word> words) {
         return words.stream().mapToDouble(Word::weight).sum();
+    }
+
+    private double weighFit(Word word, List<String> wanted) {
+        return wanted.stream()
+                .mapToDouble(one -> word.forms().getOrDefault(one, 0.0) * weigh(one))
+                .reduce(0, Math::max);
     }
 
     private double weigh(String word) {
@@ -194,9 +213,17 @@ final class CommandRanker {
         return commands == null ? UNKNOWN_WEIGHT : Math.log(1 + (double) entries.size() / commands);
     }
 
-    /// The past tense is not reduced to its verb, because `somebody removed node3` asks for no removal.
-    private Word toWord(String text) {
-        if (text.startsWith("@")) {
+    /// A word that matches `inflected` also stands for its verb.
+    private List<List<Word>> toWords(List<List<String>> clauses, String inflected) {
+        return clauses.stream()
+                .map(clause -> clause.stream()
+                        .map(text -> toWord(text, text.matches(inflected)))
+                        .toList())
+                .toList();
+    }
+
+    private Word toWord(String text, boolean isInflected) {
+        if (Sentence.isHost(text)) {
             return new Word(text, Map.of("@", 1.0, "member", 1.0), MINOR_WEIGHT);
         }
         var word = Sentence.isVersion(text) ? "#" : Synonyms.toSingular(text);
@@ -207,17 +234,24 @@ final class CommandRanker {
                     .filter(term -> !term.equals("on"))
                     .ifPresent(term -> forms.put(Synonyms.toSingular(term), SYNONYM_FACTOR));
         }
-        if (word.endsWith("ing") && !Synonyms.contains(word)) {
-            Synonyms.listStems(word).forEach(stem -> forms.put(stem, SYNONYM_FACTOR));
+        if (isInflected && !Synonyms.contains(word)) {
+            Synonyms.listStems(word).stream()
+                    .flatMap(stem -> Stream.of(stem, Synonyms.toTerm(stem)))
+                    .forEach(stem -> forms.put(stem, SYNONYM_FACTOR));
         }
-        if (!isKnown && forms.isEmpty() && word.length() >= MIN_TYPO_LENGTH) {
+        if (!isKnown && !Synonyms.contains(word) && !word.endsWith("ed") && word.length() >= MIN_TYPO_LENGTH) {
             commandsByWord.keySet().stream()
-                    .filter(known -> !Synonyms.contains(known)
-                            && known.charAt(0) == word.charAt(0)
-                            && TypoMatcher.isTypo(word, known))
+                    .filter(known -> isSlip(word, known))
                     .forEach(known -> forms.put(known, SYNONYM_FACTOR));
         }
         forms.put(word, 1.0);
         return new Word(text, forms, weigh(word));
+    }
+
+    /// A letter is missing, extra or swapped. A different letter mostly makes another word: `remind`, `rewind`.
+    private static boolean isSlip(String word, String known) {
+        var hasOtherLetter = word.length() == known.length()
+                && word.chars().sum() != known.chars().sum();
+        return !hasOtherLetter && known.charAt(0) == word.charAt(0) && TypoMatcher.isTypo(word, known);
     }
 }

@@ -17,6 +17,11 @@ record ComplaintMatcher(Sentence sentence) {
                         .anyMatch(clause -> hasOnlyKnownTerms(clause) && clause.hasTerm(DISTRESS_TERMS));
     }
 
+    /// `we raised the quota to 8GB and now it is down`
+    boolean blamesChange() {
+        return isComplaint() && sentence.hasTerm("did|^i set|bumped|after|since");
+    }
+
     /// Whether it is a remark on the cluster and on nothing else, such as `disk 100% on node1`.
     boolean isAboutState() {
         return hasOnlyKnownTerms(sentence) && sentence.hasTerm(CLUSTER_TERMS, "fix|state|how going|is back");

@@ -85,14 +85,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var sentence = Sentence.of(text, known);
         var replies = new FreeTextReplies(grammar, known, sentence.cluster());
         var inquiries = new InquiryMatcher(text, sentence, replies);
-        var leadingCommand = grammar.findCommand(text).filter(command -> !command.isQuestion());
+        var leadingCommand =
+                grammar.findCommand(text).filter(command -> !command.isQuestion() && !isProse(command, text, sentence));
         var deletions = new DeletionMatcher(text, known);
         if (leadingCommand.isPresent()) {
             var lacksSource =
                     lower(text).startsWith("restore keys") && !lower(text).contains(" from ");
-            return (lacksSource
-                            ? deletions.match()
-                            : interpretPartialCommand(leadingCommand.get(), text, sentence, replies))
+            return (lacksSource ? deletions.match() : interpretPartialCommand(leadingCommand.get(), inquiries))
                     .orElse(parsed);
         }
         // A traceback has its error at the end, so the whole message is searched.
@@ -105,10 +104,17 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .orElseGet(() -> guess(inquiries, paste));
     }
 
+    /// `free space on node1?` and `recheck the cluster please` only begin like a command.
+    private static boolean isProse(CommandDefinition command, String text, Sentence sentence) {
+        return command.meaning() instanceof CommandDefinition.Recheck
+                ? sentence.hasTerm("etcd|members?|plans|state|all|@0")
+                : command.isPlan() && text.endsWith("?");
+    }
+
     private ParsedCommand guess(InquiryMatcher inquiries, ErrorPaste paste) {
         var sentence = inquiries.sentence();
         var replies = inquiries.replies();
-        var guesser = new CommandGuesser(sentence, replies);
+        var guesser = new CommandGuesser(inquiries);
         var complaints = new ComplaintMatcher(sentence);
         var isQuestion = inquiries.isQuestion();
         var mayObject = !isQuestion
@@ -119,7 +125,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(inquiries::matchCallRequest)
                 .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
                 .or(() -> isQuestion ? Optional.empty() : findHesitation(sentence))
-                .or(() -> SettingParser.findChange(inquiries.text(), sentence))
+                .or(() -> complaints.blamesChange()
+                        ? Optional.empty()
+                        : SettingParser.findChange(inquiries.text(), sentence))
                 .or(() -> mayObject && guesser.mayMissThePoint() ? Optional.empty() : guesser.findSure(_ -> true))
                 .or(() -> !complaints.isComplaint()
                         ? SettingParser.findMention(inquiries.text(), sentence)
@@ -129,9 +137,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(() -> findSmallTalk(sentence, replies))
                 .orElseGet(() -> {
                     var objects = mayObject && new ObjectionMatcher(sentence).mayObjectToHost();
-                    var needsDiagnosis =
-                            (complaints.isComplaint() || complaints.isAboutState()) && !guesser.mayAskForMore();
-                    return needsDiagnosis && !objects
+                    var mayAskAboutPlan = isQuestion && known.hasOpenRun().getAsBoolean();
+                    var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
+                    return needsDiagnosis && !objects && !guesser.mayAskForMore()
                             ? sentence.inquire(Topic.STATE)
                             : guesser.offerLikeliest(mayObject);
                 });
@@ -168,8 +176,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     /// Reads words that begin like a plan, a vote or an order, and go on in another way.
     private Optional<ParsedCommand> interpretPartialCommand(
-            CommandDefinition leadingCommand, String text, Sentence sentence, FreeTextReplies replies) {
-        var guesser = new CommandGuesser(sentence, replies);
+            CommandDefinition leadingCommand, InquiryMatcher inquiries) {
+        var text = inquiries.text();
+        var sentence = inquiries.sentence();
+        var guesser = new CommandGuesser(inquiries);
         if (leadingCommand.meaning() instanceof CommandDefinition.RunControl(var runAction)
                 && (runAction == ParsedCommand.RunAction.STOP || runAction == ParsedCommand.RunAction.ABORT)) {
             return findObjection(text, sentence)
@@ -178,16 +188,18 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                     .or(() -> guesser.findSure(CommandDefinition::isPlan));
         }
         if (leadingCommand.meaning() instanceof CommandDefinition.Ack) {
-            return findObjection(text, sentence).or(() -> guesser.findSure(leadingCommand::equals));
+            return findObjection(text, sentence)
+                    .or(() -> guesser.findSure(command -> command.equals(leadingCommand) || isQuiet(command)));
         }
         if (leadingCommand.isDecision()) {
-            return isQuiet(leadingCommand) && sentence.hasTerm("trouble|alarm")
+            return !isVote(leadingCommand) || (isQuiet(leadingCommand) && sentence.hasTerm("trouble|alarm"))
                     ? guesser.findSure(FreeTextParser::isQuiet)
                     : Optional.empty();
         }
         var isDryRun = leadingCommand.meaning() instanceof CommandDefinition.Preview || sentence.hasTerm("dry|dryrun");
         if (isDryRun) {
-            return guesser.findMentionedPlan().map(command -> replies.offerCommand("preview " + command));
+            return guesser.findMentionedPlan()
+                    .map(command -> inquiries.replies().offerCommand("preview " + command));
         }
         return sentence.clauses().size() == 1 ? guesser.findSure(CommandDefinition::isPlan) : Optional.empty();
     }

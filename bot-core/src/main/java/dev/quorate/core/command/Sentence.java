@@ -163,6 +163,10 @@ record Sentence(
         return isVersion(word) ? Stream.of(word) : Stream.of(word.split("[._:-]+", 0));
     }
 
+    static boolean isHost(String term) {
+        return term.startsWith("@");
+    }
+
     static boolean isVersion(String word) {
         return VERSION.matcher(word).matches();
     }

@@ -14,8 +14,16 @@ import java.util.stream.Stream;
 record SlotFiller(Sentence sentence) {
     private static final String DEFAULT_TIME = "1h";
 
+    /// The default must not pass for `until 18:00`.
+    private static final String OTHER_TIMES = "until|till?|tonight|overnight|tomorrow|night|weekend";
+
     /// A host that the leadership or a member should leave is not where it should go.
     private static final Set<String> LEAVING = Set.of("from", "off", "away");
+
+    private static final Set<String> HELPING = Set.of("with", "by", "from");
+
+    /// In `node1 is fine, replace the dead member`, the named host is not meant.
+    private static final String OTHER_HOST = "others?|another|rest|@\\d+ (?:is )?(?:state|leader)";
 
     /// - `text`: only the command's leading words, unless it `isComplete`
     /// - `usesAllHosts`: false if the clause names more hosts than the command takes
@@ -45,23 +53,26 @@ record SlotFiller(Sentence sentence) {
     /// In `node2 is dead, replace it` the verb is about the host of the other clause.
     private Deque<String> findHosts(CommandRanker.Match match) {
         var clause = match.clause();
-        // In `replace the dead member with node4`, the member is not named.
-        if (clause.stream().takeWhile(word -> !word.startsWith("@")).anyMatch(word -> Synonyms.isTerm(word, "with"))
-                && match.command().isPlan()) {
-            return new ArrayDeque<>();
-        }
         var wantsDestination = match.command().leadingWords().endsWith(" to");
         if (wantsDestination && clause.stream().anyMatch(LEAVING::contains)) {
             clause = clause.stream().dropWhile(word -> !word.equals("to")).toList();
         }
+        // In `replace the dead member with node4` and `rebuild it from node1`, the member is not named.
+        var beginsWithHelper =
+                clause.stream().takeWhile(word -> !Sentence.isHost(word)).anyMatch(HELPING::contains);
+        if (beginsWithHelper
+                && match.command().isPlan()
+                && !match.command().leadingWords().endsWith(" from")) {
+            return new ArrayDeque<>();
+        }
         var hosts = clause.stream()
-                .filter(word -> word.startsWith("@"))
+                .filter(Sentence::isHost)
                 .distinct()
                 .map(word -> sentence.hosts()
                         .get(Integer.parseInt(word.substring(1)))
                         .word())
                 .collect(Collectors.toCollection(ArrayDeque::new));
-        if (hosts.isEmpty() && !wantsDestination) {
+        if (hosts.isEmpty() && !wantsDestination && !sentence.hasTerm(OTHER_HOST)) {
             sentence.hosts().forEach(host -> hosts.add(host.word()));
         }
         return hosts;
@@ -77,7 +88,8 @@ record SlotFiller(Sentence sentence) {
                 yield taken.isEmpty() ? Optional.empty() : Optional.of(String.join(",", taken));
             }
             case TIME ->
-                DurationParser.findFirst(String.join(" ", sentence.typed())).or(() -> Optional.of(DEFAULT_TIME));
+                DurationParser.findFirst(String.join(" ", sentence.typed()))
+                        .or(() -> Optional.of(DEFAULT_TIME).filter(_ -> !sentence.hasTerm(OTHER_TIMES)));
             case VERSION ->
                 clause.reversed().stream().filter(Sentence::isVersion).findFirst();
             case SNAPSHOT, CLUSTER, PLAN, RUN, COMMAND, REASON, STEP, PERIOD, KEYS, VALUE -> Optional.empty();

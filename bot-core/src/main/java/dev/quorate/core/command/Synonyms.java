@@ -52,7 +52,7 @@ final class Synonyms {
         take: grab make create save run trigger perform
         defrag: defragment defragmentation shrink
         compact: compaction
-        disarm: clear reset silence
+        disarm:
         renew: rotate
         upgrade: update
         increase: raise extend enlarge resize
@@ -75,8 +75,8 @@ final class Synonyms {
         history: audit
         plans: plan
         approved:
-        approve: approver approvers approves approval approvals authorize signoff
-        quiet: mute snooze shush hush suppress
+        approve: approver approvers approves approval approvals authorize authorise signoff
+        quiet: mute muting snooze shush hush suppress
         notification: notifications pings reminders pages
         permissions: permission rights role
         owner: ownership
@@ -95,7 +95,7 @@ final class Synonyms {
         error: errors err warnings
         trouble: down dead died dies die dying broken broke break kaput gone lost lose losing missing offline
         trouble: fail fails failed failing failure crash crashed crashes crashing crashloop crashloopbackoff panic
-        trouble: slow latency lag lagging behind timeout timeouts timing timed hang hangs hanging stuck frozen
+        trouble: slow slowness latency lag lagging behind timeout timeouts timing timed hang hangs hanging stuck frozen
         trouble: full nospace exceeded expired corrupt corrupted corruption wiped
         trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
         trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
@@ -115,7 +115,8 @@ final class Synonyms {
             "remote", "stack", "smart", "mode", "more", "movie", "stop", "step", "late", "lots", "long", "love", "hold",
             "hell", "head", "deal", "fill", "fall", "file", "find", "five", "fair", "hour", "home", "hope", "most",
             "much", "many", "next", "note", "same", "sure", "talk", "time", "them", "they", "week", "well", "word",
-            "feel", "felt", "where", "while", "load", "contact", "header", "reader", "stage", "star");
+            "feel", "felt", "where", "while", "load", "contact", "header", "reader", "stage", "star", "side", "light",
+            "story", "crown", "plain", "quite", "till", "helm");
 
     /// Words that stand for no term, and yet bring no new subject into a sentence.
     private static final Set<String> NEUTRAL_WORDS = Set.of("""
@@ -156,7 +157,7 @@ final class Synonyms {
     static boolean isMinor(String word) {
         return NEUTRAL_WORDS.contains(word)
                 || MINOR_TERMS.contains(TERM_BY_WORD.getOrDefault(word, ""))
-                || word.equals("@")
+                || Sentence.isHost(word)
                 || word.equals("did")
                 || Character.isDigit(word.charAt(0));
     }
@@ -167,7 +168,12 @@ final class Synonyms {
 
     static boolean beginsQuestion(String word) {
         return Set.of("what", "who", "how", "why", "when", "where", "is", "do", "did", "can", "should")
-                .contains(TERM_BY_WORD.getOrDefault(word, word));
+                        .contains(toTerm(word))
+                || word.equals("any");
+    }
+
+    static String toTerm(String word) {
+        return TERM_BY_WORD.getOrDefault(word, word);
     }
 
     static boolean isTerm(String word, String term) {
@@ -178,7 +184,7 @@ final class Synonyms {
     static String toSingular(String word) {
         var isPlural = word.length() > 3 && word.endsWith("s") && !word.endsWith("ss") && !isMinor(word);
         return isPlural && !isTerm(word, "members") && !isTerm(word, "clusters")
-                ? word.substring(0, word.length() - 1)
+                ? word.replaceFirst("(?<=ch|sh|x)es$|s$", "")
                 : word;
     }
 

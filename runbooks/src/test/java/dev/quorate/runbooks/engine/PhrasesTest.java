@@ -32,13 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PhrasesTest {
     private static final ClusterName PROD = new ClusterName("prod-eu");
     private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
-    private static final KnownNames KNOWN = new KnownNames(
-            List.of(PROD),
-            IntStream.rangeClosed(1, 3)
-                    .mapToObj(n ->
-                            KnownNames.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
-                    .toList(),
-            () -> false);
+    private static final List<KnownNames.Host> HOSTS = IntStream.rangeClosed(1, 3)
+            .mapToObj(n -> KnownNames.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
+            .toList();
+    private static final String WITH_OPEN_PLAN = "phrases-with-an-open-plan";
     private static final ClusterState SEEN = Scene.of(3).state();
 
     @ParameterizedTest
@@ -49,22 +46,24 @@ final class PhrasesTest {
                 "phrases-pasted",
                 "phrases-that-mislead",
                 "phrases-of-a-shift",
-                "phrases-of-deleted-keys"
+                "phrases-of-deleted-keys",
+                WITH_OPEN_PLAN
             })
     void each_phrase_keeps_its_meaning(String name) throws IOException {
         var phrases = Files.readAllLines(Path.of("src/test/resources/golden/" + name + ".txt")).stream()
                 .filter(line -> !line.startsWith("    "))
                 .toList();
         assertThat(phrases).hasSizeGreaterThan(20);
+        var known = new KnownNames(List.of(PROD), HOSTS, () -> name.equals(WITH_OPEN_PLAN));
         Golden.matches(
                 name,
                 phrases.stream()
-                        .map(phrase -> phrase + "\n    " + meaning(phrase.replace("\\n", "\n")))
+                        .map(phrase -> phrase + "\n    " + meaning(phrase.replace("\\n", "\n"), known))
                         .collect(Collectors.joining("\n")));
     }
 
-    private static String meaning(String typed) {
-        return switch (new FreeTextParser(GRAMMAR, KNOWN)
+    private static String meaning(String typed, KnownNames known) {
+        return switch (new FreeTextParser(GRAMMAR, known)
                 .interpret(FreeTextParser.parseCommand(GRAMMAR, typed.replace('\n', ' ')), typed)) {
             case ParsedCommand.ClusterQuestion clusterQuestion ->
                 "answers " + clusterQuestion.question().phrase().head()
