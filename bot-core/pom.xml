@@ -59,6 +59,7 @@
                 <include>META-INF/services/*</include>
                 <include>dev/quorate/core/testing/*.class</include>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
+                <include>dev/quorate/core/detect/Ward*.class</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
                 <include>dev/quorate/core/delivery/**/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>

@@ -74,6 +74,15 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
         TO_BACKUP
     }
 
+    /// What a restore would mean now, for somebody who asks before there is a plan.
+    public static ClientImpact ofRestore(ClusterState seen) {
+        var canPause = Interruption.of(seen, Findings.detect(seen)).allowsWrites();
+        return new ClientImpact(
+                seen.lineage().clients(),
+                canPause ? Interruption.PLANNED_OUTAGE : Interruption.OUTAGE,
+                Rollback.TO_BACKUP);
+    }
+
     /// Returns one remark for each program that is known to use the cluster.
     public List<Remark> remarks() {
         var remarks = new ArrayList<Remark>();
@@ -97,7 +106,7 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
 
     private String describePatroni() {
         var meanwhile = switch (interruption) {
-            case NONE -> "etcd is healthy, so it causes no failover and no read-only PostgreSQL.";
+            case NONE -> "etcd is healthy, so it causes no failover now. In an outage, " + describePrimaries();
             case SOME_MEMBERS ->
                 "No failover is expected and no pause is needed, if Patroni can reach every etcd member that is up.";
             case UNRELIABLE ->
@@ -119,7 +128,8 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
     }
 
     private boolean mayDemote() {
-        return clients.hasUnreadScopes()
+        return !clients.hasPatroni()
+                || clients.hasUnreadScopes()
                 || clients.patroni().stream().anyMatch(scope -> scope.mode() != PatroniMode.PAUSED);
     }
 

@@ -26,6 +26,7 @@ import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -125,11 +126,9 @@ public record CommandOffers(
 
     /// The situation knows what the words leave out, such as the plan to approve or the member to replace.
     private Optional<String> complete(String command, List<String> situation) {
-        return grammar.parse(command) instanceof ParsedCommand.NotUnderstood
-                ? situation.stream()
-                        .filter(whole -> whole.startsWith(command + " "))
-                        .findFirst()
-                : Optional.empty();
+        var isIncomplete = grammar.parse(command) instanceof ParsedCommand.NotUnderstood;
+        var longer = Pattern.quote(command) + (isIncomplete ? " .+" : " [0-9a-f]{8}");
+        return situation.stream().filter(whole -> whole.matches(longer)).findFirst();
     }
 
     /// Returns the commands for this situation, the most useful first.

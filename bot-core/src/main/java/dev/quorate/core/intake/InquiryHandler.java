@@ -5,6 +5,7 @@ import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
+import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.RunExplanation;
 import dev.quorate.core.layout.StepExplanation;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Answers `explain`, and questions in people's own words, by the situation. An open plan is explained. Otherwise the
 /// answer is the [SituationQuestion]: the diagnosis during an incident, and the recap after it. Nothing is started.
@@ -114,6 +116,14 @@ public record InquiryHandler(
         }
     }
 
+    /// What the open plan costs must not pass for the cost of another one that the question names.
+    private static Optional<String> findOtherPlan(ParsedCommand.Inquiry inquiry, RunProgress run) {
+        var isAboutCost = Set.of(Topic.CLIENTS, Topic.RISK, Topic.DURATION).contains(inquiry.topic());
+        return inquiry.guess()
+                .mentionedPlan()
+                .filter(command -> isAboutCost && !run.plan().title().startsWith(command.split(" ", 2)[0]));
+    }
+
     private void explain(
             IncomingMessage incoming, ParsedCommand.Inquiry inquiry, RunProgress found, List<RunProgress> others)
             throws InterruptedException {
@@ -128,7 +138,15 @@ public record InquiryHandler(
         var topic = inquiry.topic() == Topic.RESTORE ? Topic.DATA : inquiry.topic();
         if (inquiry.isAboutRestore() && !run.plan().makesItAnew()) {
             rows.add(Report.Row.text(SituationQuestion.RESTORE_CAUTION + " The open plan is no restore."));
+            if (topic == Topic.CLIENTS) {
+                rows.add(Report.Row.text(ClientImpact.ofRestore(seen).describe()));
+                topic = Topic.RESTORE;
+            }
         }
+        findOtherPlan(inquiry, run).ifPresent(command -> {
+            rows.add(Report.Row.text("This answer is about the open plan, and not about \"" + command + "\"."));
+            next.addFirst("preview " + command);
+        });
         if (!inquiry.steps().isEmpty()) {
             var steps = new StepExplanation(run.plan(), endpointChooser.chooseEndpoint(run));
             inquiry.steps().forEach(number -> {

@@ -14,9 +14,11 @@ import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
+import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.PlanExplanation;
@@ -49,6 +51,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
 
     static final String PREVIEW_HINT =
             "`preview` before a plan's command shows its commands as a script, and runs nothing.";
+
+    /// Whoever asks about these may believe that a plan is open.
+    private static final Set<Topic> PLAN_TOPICS = Set.of(
+            Topic.PLAN, Topic.STEPS, Topic.HOSTS, Topic.RISK, Topic.UNDO, Topic.DURATION, Topic.APPROVAL, Topic.ALL);
 
     private static final int MAX_OFFERS = 3;
     private static final DiagnoseQuestion DIAGNOSIS = new DiagnoseQuestion();
@@ -97,8 +103,14 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         } else if (isHealthy && past.isPresent()) {
             rows.addAll(describePast(past.get(), seen));
             next.addAll(List.of("brief", "postmortem"));
+        } else if (isHealthy && inquiry.topic() == Topic.DATA) {
+            rows.add(Report.Row.text("I see no sign of lost data, but I do not notice a few deleted keys by myself."));
+            next.addFirst("changes");
+        } else if (isHealthy && inquiry.topic() == Topic.OLD_DATA) {
+            rows.add(Report.Row.text("My record has no repair of this cluster."));
+            next.addFirst("status");
         } else if (isHealthy) {
-            next.addAll(List.of("history", "help"));
+            next.addAll(List.of("diagnose", "history"));
         }
         return offerMore(brief.below(rows), next);
     }
@@ -134,6 +146,11 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         var only = named.size() == 1 ? Optional.of(new Target(named.getFirst().value())) : Optional.<Target>empty();
         var diagnosis =
                 samplesTwice() ? DIAGNOSIS.answer(only, seen, planner) : DIAGNOSIS.answerOnce(only, seen, planner);
+        if (inquiry.topic() == Topic.URGENCY
+                && inquiry.members().isEmpty()
+                && diagnosis.findings().stream().noneMatch(Finding::matters)) {
+            return shortenNotes(diagnosis);
+        }
         var rows = new ArrayList<>(diagnosis.rows());
         var end = rows.contains(Report.Row.GAP) ? rows.indexOf(Report.Row.GAP) : rows.size();
         var more = new ArrayList<Report.Row>();
@@ -151,6 +168,16 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             rows.addFirst(Report.Row.text("I do not know this error. Here is the state of the cluster."));
         }
         return diagnosis.withRows(rows);
+    }
+
+    /// Whoever asks whether all is well needs no cure for each note.
+    private static Report shortenNotes(Report diagnosis) {
+        var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
+        rows.addAll(FindingText.listNotes(diagnosis.findings()));
+        if (diagnosis.moreFollows()) {
+            rows.add(diagnosis.rows().getLast());
+        }
+        return offerMore(diagnosis.withRows(rows).offering(List.of()), List.of("diagnose", "health"));
     }
 
     @Override
@@ -179,12 +206,14 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                             .orElse("I have no snapshot to restore.")));
         }
         switch (inquiry.topic()) {
-            case URGENCY, DATA -> rows.addAll(urgency.rows());
-            case PLAN -> {
-                rows.addAll(urgency.rows());
-                rows.add(Report.Row.text("No plan is open."));
+            case URGENCY, DATA, PLAN -> rows.addAll(urgency.rows());
+            case CLIENTS -> {
+                if (inquiry.isAboutRestore()) {
+                    rows.add(Report.Row.text(ClientImpact.ofRestore(seen).describe()));
+                } else if (inquiry.guess().mentionedPlan().isEmpty()) {
+                    rows.add(Report.Row.text(urgency.describeClients()));
+                }
             }
-            case CLIENTS -> rows.add(Report.Row.text(urgency.describeClients()));
             case DURATION -> describeBeginning(seen).map(Report.Row::text).ifPresent(rows::add);
             case COMMANDS -> rows.add(Report.Row.text(PREVIEW_HINT));
             case RESOURCES -> {
@@ -199,8 +228,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                     rows.addAll(past.orElseThrow().rowsOn(Topic.HISTORY));
                 }
             }
-            case STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> rows.add(Report.Row.text("No plan is open."));
-            case STATE, CAUSE, RESTORE, OLD_DATA -> {}
+            case STATE, CAUSE, RESTORE, OLD_DATA, STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> {}
+        }
+        if (PLAN_TOPICS.contains(inquiry.topic())) {
+            rows.add(Report.Row.text("No plan is open."));
         }
         return rows;
     }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.command.Topic;
+import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.CompletedRunText;
@@ -166,10 +167,7 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             sentences.add("A client that reads or watches from an older revision gets an error, and must start anew.");
         }
         risk.describeDependents().ifPresent(sentences::add);
-        Stream.of(Remark.Kind.PATRONI, Remark.Kind.KUBERNETES)
-                .flatMap(plan.typedRemarks()::ofKind)
-                .map(Remark::text)
-                .forEach(sentences::add);
+        sentences.addAll(new PlanClientAnnotator(plan, seen).describe());
         plan.typedRemarks().ofKind(Remark.Kind.AFTERWARDS).map(Remark::text).forEach(sentences::add);
         return sentences;
     }

@@ -137,7 +137,7 @@ public record RunExplanation(RunProgress run, ClusterState seen, String approver
     private String describeDecision() {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
-            return "Approval: " + approvers + " It then starts at once. Otherwise it expires at "
+            return "Approval: " + approvers + " It starts as soon as it is approved, and otherwise expires at "
                     + Utc.clock(run.request().expires())
                     + ". Other words are no vote, so say `"
                     + ApprovalDecision.approveCommand(run.request(), run.votes())

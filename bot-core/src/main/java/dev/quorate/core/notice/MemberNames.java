@@ -88,7 +88,7 @@ public record MemberNames(Map<String, String> byHost) {
         return plan.withMoreRemarks(remarks);
     }
 
-    /// Names the members in an answer about a cluster, a message of the watch, or a refusal.
+    /// Names the members in an answer about a cluster, a message of the watch, an offer, or a refusal.
     public Notice addTo(Notice notice) {
         if (notice instanceof Notice.Timed(var answer, var times)) {
             return new Notice.Timed(addTo(answer), times);
@@ -98,6 +98,9 @@ public record MemberNames(Map<String, String> byHost) {
         }
         if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)) {
             return new Notice.Incident(id, cluster, stage, addTo(report), calls);
+        }
+        if (notice instanceof Notice.Offered(var text, var commands)) {
+            return new Notice.Offered(forOneMessage().apply(text), commands);
         }
         if (notice instanceof Notice.Refused(var refusal, var audience, var findings)) {
             var namer = forOneMessage();

@@ -2,6 +2,7 @@ package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.Observer;

@@ -297,6 +297,20 @@ final class SituationsTest {
     }
 
     @Test
+    void what_clients_notice_now_does_not_pass_for_what_they_would_notice_of_another_plan()
+            throws InterruptedException {
+        var question = "would a restore cause a failover in patroni?";
+        assertThat(ask(question))
+                .contains("patronictl pause", "cause a failover")
+                .doesNotContainIgnoringCase("no failover");
+        bot.cluster.wipeMemberData(2);
+        bot.plan(REPLACE);
+        assertThat(ask(question)).contains("patronictl pause").doesNotContain("go on during the whole run");
+        assertThat(ask("will this cause a failover?")).contains("No failover is expected");
+        assertThat(ask("would a defrag cause downtime?")).contains("not about \"defragment cluster\"");
+    }
+
+    @Test
     void an_explanation_says_first_that_its_plan_is_out_of_date() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         bot.plan(REPLACE);

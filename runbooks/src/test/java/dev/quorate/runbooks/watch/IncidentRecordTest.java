@@ -131,7 +131,7 @@ final class IncidentRecordTest {
         // Long enough for a reading that only the bot's last write stores.
         bot.seconds(50);
         var before = bot.watch().past(PROD);
-        assertThat(before.events()).hasSize(2);
+        assertThat(before.events()).hasSize(1);
 
         bot.restarts();
         bot.seconds(10);

@@ -1,25 +1,26 @@
-package dev.quorate.core.planning;
+package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.ClientImpact.Interruption;
 import dev.quorate.core.detect.ClientImpact.Rollback;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Adds what Patroni and Kubernetes will notice of a plan. That follows from its steps, so no runbook can leave it out.
 /// A runbook that knows more writes the remark itself.
-record PlanClientAnnotator(Plan plan, ClusterState seen) {
+public record PlanClientAnnotator(Plan plan, ClusterState seen) {
 
-    Plan annotate() {
+    public Plan annotate() {
         var clients = seen.lineage().clients();
         if (clients.isUnknown() || leavesMembersAlone()) {
             return plan;
@@ -29,6 +30,18 @@ record PlanClientAnnotator(Plan plan, ClusterState seen) {
                 .filter(remark -> !plan.typedRemarks().has(remark.kind()))
                 .map(remark -> remark.kind() == Remark.Kind.PATRONI ? warnOfBoundUnits(remark, impact) : remark)
                 .toList());
+    }
+
+    /// For somebody who asks, also about a plan that has no card yet, or whose clients are not known.
+    public List<String> describe() {
+        var remarks = annotate().typedRemarks();
+        var rows = Stream.of(Remark.Kind.PATRONI, Remark.Kind.KUBERNETES)
+                .flatMap(remarks::ofKind)
+                .map(Remark::text)
+                .toList();
+        return rows.isEmpty() && !leavesMembersAlone()
+                ? List.of(new ClientImpact(Clients.UNKNOWN, findInterruption(), findRollback()).describe())
+                : rows;
     }
 
     private boolean leavesMembersAlone() {
