@@ -120,8 +120,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var mayObject = !isQuestion
                 && !complaints.mayBeCryForHelp()
                 && known.hasOpenRun().getAsBoolean();
-        return guesser.findSure(FreeTextParser::isQuiet)
-                .or(inquiries::matchTakeDown)
+        // The verdict on a named host comes first, and a yes names `quiet` itself.
+var needsVerdict = !sentence.hosts().isEmpty() && inquiries.takesHostDown();
+return (needsVerdict ? inquiries.matchTakeDown() : guesser.findSure(FreeTextParser::isQuiet)).or(inquiries::matchTakeDown)
                 .or(inquiries::matchCallRequest)
                 .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
                 .or(() -> isQuestion ? Optional.empty() : findHesitation(sentence))
