@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.ChangesQuestion;
@@ -88,6 +89,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var leadingCommand =
                 grammar.findCommand(text).filter(command -> !command.isQuestion() && !isProse(command, text, sentence));
         var deletions = new DeletionMatcher(text, known);
+        if (leadingCommand.filter(FreeTextParser::takesMoment).isPresent()
+                && parsed instanceof ParsedCommand.NotUnderstood no
+                && no.refusal().code() == RefusalCode.INVALID_ARGUMENT
+                && lower(text).contains(" from ")) {
+            // The refusal says how to write the time, which a guess would drop.
+            return parsed;
+        }
         if (leadingCommand.isPresent()) {
             var lacksSource =
                     lower(text).startsWith("restore keys") && !lower(text).contains(" from ");
@@ -121,8 +129,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 && !complaints.mayBeCryForHelp()
                 && known.hasOpenRun().getAsBoolean();
         // The verdict on a named host comes first, and a yes names `quiet` itself.
-var needsVerdict = !sentence.hosts().isEmpty() && inquiries.takesHostDown();
-return (needsVerdict ? inquiries.matchTakeDown() : guesser.findSure(FreeTextParser::isQuiet)).or(inquiries::matchTakeDown)
+        var needsVerdict = !sentence.hosts().isEmpty() && inquiries.takesHostDown();
+        return (needsVerdict ? inquiries.matchTakeDown() : guesser.findSure(FreeTextParser::isQuiet))
+                .or(inquiries::matchTakeDown)
                 .or(inquiries::matchCallRequest)
                 .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
                 .or(() -> isQuestion ? Optional.empty() : findHesitation(sentence))
@@ -164,6 +173,11 @@ return (needsVerdict ? inquiries.matchTakeDown() : guesser.findSure(FreeTextPars
                 && !PastedErrorMatcher.hasErrorSyntax(text)
                 && !PastedErrorMatcher.isLongPaste(text)
                 && !PasswordMasker.wasMasked(text);
+    }
+
+    private static boolean takesMoment(CommandDefinition command) {
+        return command.phrase().parts().stream()
+                .anyMatch(part -> part instanceof Phrase.Slot slot && slot.kind() == Phrase.Kind.SNAPSHOT);
     }
 
     private static boolean asksAboutReboot(CommandDefinition command) {

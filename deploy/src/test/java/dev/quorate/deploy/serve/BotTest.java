@@ -78,7 +78,7 @@ final class BotTest {
     @Test
     void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws ListenException {
         var bot = start();
-        assertThat(chat(0, "-c", "help")).contains("replace member");
+        assertThat(chat(0, "-c", "help all")).contains("replace member");
         assertThat(chat(1, "-c", "health")).contains("127.0.0.1:1 is down");
         assertThat(bot.stop(Await.DEADLINE)).isTrue();
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
@@ -114,7 +114,7 @@ final class BotTest {
     void a_second_bot_is_refused_and_the_first_goes_on() throws ListenException {
         var bot = start();
         assertThatThrownBy(this::start).isInstanceOf(StoreException.class).hasMessageContaining("another Quorate");
-        assertThat(chat(0, "-c", "help")).contains("replace member");
+        assertThat(chat(0, "-c", "help all")).contains("replace member");
         assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
