@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// The subject of a command, and how people ask for it, from `examples.txt`.
 record CommandExamples(String subject, List<String> phrases) {
     private static final CommandExamples NONE = new CommandExamples("Other", List.of());
-    private static final Map<String, CommandExamples> BY_COMMAND = read();
+    private static final Map<String, CommandExamples> BY_COMMAND = parse(readResource("examples.txt"));
 
     /// A command that the file lacks is still found by its name and its summary.
     static CommandExamples of(CommandDefinition command) {
@@ -28,9 +28,9 @@ record CommandExamples(String subject, List<String> phrases) {
                 .toList();
     }
 
-    private static Map<String, CommandExamples> read() {
-        try (var file = Objects.requireNonNull(CommandExamples.class.getResourceAsStream("examples.txt"))) {
-            return parse(new String(file.readAllBytes(), StandardCharsets.UTF_8));
+    static String readResource(String name) {
+        try (var file = Objects.requireNonNull(CommandExamples.class.getResourceAsStream(name))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -150,8 +150,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                     var mayAskAboutPlan = isQuestion && known.hasOpenRun().getAsBoolean();
                     var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
                     return needsDiagnosis && !objects && !guesser.mayAskForMore()
-                            ? sentence.inquire(Topic.STATE)
-                            : guesser.offerLikeliest(mayObject);
+                            ? guesser.diagnose() : guesser.offerLikeliest(mayObject);
                 });
     }
 

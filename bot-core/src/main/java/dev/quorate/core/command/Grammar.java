@@ -45,7 +45,7 @@ public final class Grammar {
         ranker = new CommandRanker(listWithVariants());
     }
 
-    private List<CommandDefinition> listWithVariants() {
+    List<CommandDefinition> listWithVariants() {
         return Stream.concat(commands.stream(), BuiltInCommands.VARIANTS.stream())
                 .toList();
     }

@@ -93,7 +93,7 @@ record Sentence(
                 plain.substring(0, Math.min(plain.length(), MAX_RANKED_CHARACTERS)),
                 known,
                 hosts,
-                word -> Synonyms.isArticle(word) ? Synonyms.FILLER_TERM : word);
+                word -> Synonyms.isArticle(word) ? Synonyms.FILLER_TERM : word.equals("u") ? "you" : word);
         var words =
                 ranked.stream().map(clause -> List.of(clause.split(" ", -1))).toList();
         return new Sentence(clauses, typed, words, hosts, cluster.or(() -> clusterOf(hosts)));

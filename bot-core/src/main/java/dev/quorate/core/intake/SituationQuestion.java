@@ -23,6 +23,7 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.PlanExplanation;
 import dev.quorate.core.layout.StepExplanation;
+import dev.quorate.core.notice.Recap;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
@@ -135,13 +136,17 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             return report;
         }
         var rows = new ArrayList<>(report.rows());
-        rows.add(Report.Row.text("More: `" + String.join("`, `", offered) + "`"));
+        rows.add(listMore(offered));
         return report.withRows(rows)
                 .offering(Stream.concat(report.buttons().stream(), offered.stream())
                         .toList());
     }
 
-    private Report diagnose(ClusterState seen, Planner planner) {
+    private static Report.Row listMore(List<String> commands) {
+return Report.Row.text("More: `" + String.join("`, `", commands) + "`");
+}
+
+private Report diagnose(ClusterState seen, Planner planner) {
         var named = findNamedHosts(seen);
         var only = named.size() == 1 ? Optional.of(new Target(named.getFirst().value())) : Optional.<Target>empty();
         var diagnosis =
@@ -162,22 +167,25 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         inquiry.paste()
                 .ifPresent(
                         paste -> more.addAll(new ErrorExplanation(paste, seen, diagnosis.findings(), planner).rows()));
-        // The line that announces a second answer stays the last one.
+        if (!inquiry.guess().alternatives().isEmpty()) {
+more.add(listMore(inquiry.guess().alternatives()));
+}
+// The line that announces a second answer stays the last one.
         rows.addAll(diagnosis.moreFollows() && end == rows.size() ? end - 1 : end, more);
         if (inquiry.paste().filter(paste -> !paste.isKnown()).isPresent()) {
             rows.addFirst(Report.Row.text("I do not know this error. Here is the state of the cluster."));
         }
-        return diagnosis.withRows(rows);
-    }
+        return diagnosis.withRows(rows).offering(Stream.concat(diagnosis.buttons().stream(), inquiry.guess().alternatives().stream()).toList());
+}
 
     /// Whoever asks whether all is well needs no cure for each note.
-    private static Report shortenNotes(Report diagnosis) {
+    private Report shortenNotes(Report diagnosis) {
         var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
         rows.addAll(FindingText.listNotes(diagnosis.findings()));
         if (diagnosis.moreFollows()) {
             rows.add(diagnosis.rows().getLast());
         }
-        return offerMore(diagnosis.withRows(rows).offering(List.of()), List.of("diagnose", "health"));
+        return offerMore(diagnosis.withRows(rows).offering(List.of()), Stream.concat(inquiry.guess().alternatives().stream(), Stream.of("diagnose", "health")).toList());
     }
 
     @Override
@@ -280,7 +288,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             rows.addAll(describeSteps(plan, seen));
             if (inquiry.topic() == Topic.STEPS) {
                 rows.addAll(new PlanExplanation(plan, seen).rowsOn(Topic.STEPS));
-            } else if (inquiry.topic() == Topic.UNDO) {
+            } else if (inquiry.topic() == Topic.CLIENTS) {
+// After a rebuild, that is where the clients to restart are named.
+rows.add(Report.Row.text(episode.recap().toLine(Recap.Part.LEFT_TO_DO)));
+} else if (inquiry.topic() == Topic.UNDO) {
                 rows.addFirst(Report.Row.text("A run that has ended cannot be rolled back."));
             }
         });
