@@ -29,10 +29,10 @@ final class CommandGuesser {
 
     private static final int MAX_ALTERNATIVES = 2;
 
-private static final double MIN_SIMILARITY = 0.1;
+    private static final double MIN_SIMILARITY = 0.1;
 
-/// The samples doubt a command whose similarity is below this share of the highest.
-private static final double DOUBTED_SHARE = 0.7;
+    /// The samples doubt a command whose similarity is below this share of the highest.
+    private static final double DOUBTED_SHARE = 0.7;
 
     /// No command leaves a host out, as `defrag all but node1` would need.
     private static final String EXCEPTION = "except|apart|other than|all (?:members )?@\\d+";
@@ -47,67 +47,87 @@ private static final double DOUBTED_SHARE = 0.7;
     private final SlotFiller slots;
     private final boolean hasOpenRun;
     private final boolean isQuestion;
-private final boolean isOneQuestion;
+    private final boolean isOneQuestion;
     private final List<Match> all;
 
     /// Those that may be offered.
     private final List<Match> ranked;
 
-private final Map<String, Double> similarities;
+    private final Map<String, Double> similarities;
 
-/// The few commands whose samples are most like the message.
-private final List<CommandDefinition> similar;
+    /// The few commands whose samples are most like the message.
+    private final List<CommandDefinition> similar;
 
     CommandGuesser(InquiryMatcher message) {
         sentence = message.sentence();
         replies = message.replies();
         isOneQuestion = message.text().endsWith("?") && sentence.words().size() == 1;
         isQuestion = message.isQuestion();
-slots = new SlotFiller(sentence);
+        slots = new SlotFiller(sentence);
         hasOpenRun = replies.known().hasOpenRun().getAsBoolean();
         all = replies.grammar().ranker().rank(sentence.words(), hasOpenRun);
         ranked = all.stream()
                 .filter(match -> match.score() >= MIN_SCORE && mayBeMeant(match))
-                .sorted(Comparator.comparing(match -> !match.hasWholeExample() || isOnlySpokenOf(match))).toList();
-similarities = SampleMessages.BUILT_IN.compare(sentence, hasOpenRun);
-similar = replies.grammar().listWithVariants().stream()
-.filter(command -> similarityOf(command) >= MIN_SIMILARITY)
-.filter(command -> command.isQuestion() || findMatch(command).isPresent())
-.sorted(Comparator.comparingDouble(this::similarityOf).reversed())
-.limit(MAX_ALTERNATIVES).toList();
-}
+                .sorted(Comparator.comparing(match -> !match.hasWholeExample() || isOnlySpokenOf(match)))
+                .toList();
+        similarities = SampleMessages.BUILT_IN.compare(sentence, hasOpenRun);
+        similar = replies.grammar().listWithVariants().stream()
+                .filter(command -> similarityOf(command) >= MIN_SIMILARITY)
+                .filter(command -> command.isQuestion() || findMatch(command).isPresent())
+                .sorted(Comparator.comparingDouble(this::similarityOf).reversed())
+                .limit(MAX_ALTERNATIVES)
+                .toList();
+    }
 
-private double similarityOf(CommandDefinition command) { return similarities.getOrDefault(command.leadingWords(), 0.0); }
+    private double similarityOf(CommandDefinition command) {
+        return similarities.getOrDefault(command.leadingWords(), 0.0);
+    }
 
-private Optional<Match> findMatch(CommandDefinition command) {
-return ranked.stream().filter(match -> match.command().equals(command)).findFirst();
-}
+    private Optional<Match> findMatch(CommandDefinition command) {
+        return ranked.stream().filter(match -> match.command().equals(command)).findFirst();
+    }
 
-private boolean isMostSimilar(CommandDefinition command) { return similar.indexOf(command) == 0; }
+    private boolean isMostSimilar(CommandDefinition command) {
+        return similar.indexOf(command) == 0;
+    }
 
-/// The samples can overrule a plan that is read into a question, and an answer that rests on one word among others.
-private boolean isDoubted(Match best) {
-var command = best.command();
-if (similar.isEmpty() || !similarities.containsKey(command.leadingWords()) || covers(command, similar.getFirst())) {
-return false;
-}
-var restsOnOneWord = command.isQuestion() && best.words().size() == 1 && !best.foreign().isEmpty();
-return (restsOnOneWord || (command.isPlan() && isQuestion)) && !isAboutState(command) && similarityOf(command) < DOUBTED_SHARE * similarityOf(similar.getFirst());
-}
+    /// The samples can overrule a plan that is read into a question, and an answer that rests on one word among others.
+    private boolean isDoubted(Match best) {
+        var command = best.command();
+        if (similar.isEmpty()
+                || !similarities.containsKey(command.leadingWords())
+                || covers(command, similar.getFirst())) {
+            return false;
+        }
+        var restsOnOneWord = command.isQuestion()
+                && best.words().size() == 1
+                && !best.foreign().isEmpty();
+        return (restsOnOneWord || (command.isPlan() && isQuestion))
+                && !isAboutState(command)
+                && similarityOf(command) < DOUBTED_SHARE * similarityOf(similar.getFirst());
+    }
 
-private Stream<String> listSimilar() {
-return similar.stream().map(command -> findMatch(command).map(match -> slots.fill(match).text()).orElse(command.leadingWords()));
-}
+    private Stream<String> listSimilar() {
+        return similar.stream()
+                .map(command -> findMatch(command)
+                        .map(match -> slots.fill(match).text())
+                        .orElse(command.leadingWords()));
+    }
 
-private Stream<String> listQuestionsBefore(Predicate<CommandDefinition> isAnswered) {
-return similar.stream().takeWhile(isAnswered.negate()).filter(CommandDefinition::isQuestion).map(CommandDefinition::leadingWords);
-}
+    private Stream<String> listQuestionsBefore(Predicate<CommandDefinition> isAnswered) {
+        return similar.stream()
+                .takeWhile(isAnswered.negate())
+                .filter(CommandDefinition::isQuestion)
+                .map(CommandDefinition::leadingWords);
+    }
 
-/// Returns the diagnosis. A question also gets the commands that it is clearly more like.
-ParsedCommand diagnose() {
-var others = listQuestionsBefore(command -> isAboutState(command) || similarityOf(command) < 2 * MIN_SIMILARITY || !isQuestion);
-return sentence.inquire(Topic.STATE).withGuess(new ParsedCommand.Guess(Optional.empty(), false, others.toList()));
-}
+    /// Returns the diagnosis. A question also gets the commands that it is clearly more like.
+    ParsedCommand diagnose() {
+        var others = listQuestionsBefore(
+                command -> isAboutState(command) || similarityOf(command) < 2 * MIN_SIMILARITY || !isQuestion);
+        return sentence.inquire(Topic.STATE)
+                .withGuess(new ParsedCommand.Guess(Optional.empty(), false, others.toList()));
+    }
 
     /// One telling word is enough to offer a question. A plan needs two, and a whole example if it names a member.
     private boolean mayBeMeant(Match match) {
@@ -199,7 +219,9 @@ return sentence.inquire(Topic.STATE).withGuess(new ParsedCommand.Guess(Optional.
     private boolean isConvincing(Match match) {
         var outweighsRest = match.words().size() >= Math.max(2, match.foreign().size());
         return match.hasWholeExample()
-                && (match.coverage() >= MIN_COVERAGE || outweighsRest || (match.command().isQuestion() && isMostSimilar(match.command())))
+                && (match.coverage() >= MIN_COVERAGE
+                        || outweighsRest
+                        || (match.command().isQuestion() && isMostSimilar(match.command())))
                 && (isAskedFor(match) || !new ComplaintMatcher(sentence).isComplaint());
     }
 
@@ -215,7 +237,8 @@ return sentence.inquire(Topic.STATE).withGuess(new ParsedCommand.Guess(Optional.
     Optional<ParsedCommand> findSure(Predicate<CommandDefinition> test) {
         return ranked.stream()
                 .findFirst()
-                .filter(best -> test.test(best.command()) && isConvincing(best) && !isOnlySpokenOf(best) && !isDoubted(best))
+                .filter(best ->
+                        test.test(best.command()) && isConvincing(best) && !isOnlySpokenOf(best) && !isDoubted(best))
                 .filter(best -> listOtherReadings(best).noneMatch(other -> isRival(other, best)))
                 .map(this::reply);
     }
@@ -254,15 +277,19 @@ return sentence.inquire(Topic.STATE).withGuess(new ParsedCommand.Guess(Optional.
     }
 
     /// Both rankings get a place among the first offers.
-ParsedCommand offerLikeliest(boolean mayObject) {
-var fitting = ranked.stream()
-.filter(match -> match.hasWholeExample() || countTellingWords(match) > 1 || match.equals(ranked.getFirst()))
-.map(match -> slots.fill(match).text()).toList();
-var candidates = Stream.of(fitting.stream().limit(1), listSimilar().limit(1), fitting.stream(), listSimilar()).flatMap(commands -> commands).distinct();
-return new ParsedCommand.Unsure(sentence.cluster(), sentence.members(), candidates.toList(), mayObject);
-}
+    ParsedCommand offerLikeliest(boolean mayObject) {
+        var fitting = ranked.stream()
+                .filter(match ->
+                        match.hasWholeExample() || countTellingWords(match) > 1 || match.equals(ranked.getFirst()))
+                .map(match -> slots.fill(match).text())
+                .toList();
+        var candidates = Stream.of(fitting.stream().limit(1), listSimilar().limit(1), fitting.stream(), listSimilar())
+                .flatMap(commands -> commands)
+                .distinct();
+        return new ParsedCommand.Unsure(sentence.cluster(), sentence.members(), candidates.toList(), mayObject);
+    }
 
-private ParsedCommand reply(Match match) {
+    private ParsedCommand reply(Match match) {
         var command = match.command();
         var filled = slots.fill(match);
         return switch (command.meaning()) {
@@ -292,10 +319,19 @@ private ParsedCommand reply(Match match) {
             return replies.offerCommand("preview " + mentioned.get());
         }
         var best = ranked.getFirst();
-var readings = listOtherReadings(best).filter(match -> match.command().isQuestion()).map(slots::fill).filter(SlotFiller.Filled::isComplete).map(SlotFiller.Filled::text);
-var likelier = listQuestionsBefore(best.command()::equals);
-var others = Stream.concat(likelier, readings).filter(command -> !command.equals(topic.command())).distinct().limit(MAX_ALTERNATIVES).toList();
-// The harmlessness of another plan must not pass for that of a restore.
+        var readings = listOtherReadings(best)
+                .filter(match -> match.command().isQuestion())
+                .map(slots::fill)
+                .filter(SlotFiller.Filled::isComplete)
+                .map(SlotFiller.Filled::text);
+        var fitsExactly = sentence.words().size() == 1 && best.foreign().isEmpty();
+        var likelier = fitsExactly ? Stream.<String>empty() : listQuestionsBefore(best.command()::equals);
+        var others = Stream.concat(likelier, readings)
+                .filter(command -> !command.equals(topic.command()))
+                .distinct()
+                .limit(MAX_ALTERNATIVES)
+                .toList();
+        // The harmlessness of another plan must not pass for that of a restore.
         var isOfRestore = topic.isAnsweredByPlan() && sentence.hasTerm("restore");
         return sentence.inquire(topic).withGuess(new ParsedCommand.Guess(mentioned, isOfRestore, others));
     }

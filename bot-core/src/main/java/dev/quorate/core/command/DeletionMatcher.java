@@ -25,10 +25,11 @@ record DeletionMatcher(String text, KnownNames known) {
             KEYS + GAP + "(?:" + DELETED + "|gone|missing|vanished|disappeared)",
             "(?:get|bring|put)" + GAP + "(?:" + KEYS + GAP + "back|back" + GAP + KEYS + ")",
             "(?:" + Sentence.IMPERATIVE_START + "|(?:to|i|we) )(?:restore|recover)" + GAP + KEYS));
-    /// A fault of a member, or of its files.
-    private static final Pattern OTHER_MATTER = Sentence.wholeWords(
-            "(?:tls|ssh|private|ca|cert\\w*(?: and)?) keys?|key (?:files?|pair)|etcd (?:pod|secret|statefulset)s?"
-                    + "|(?:missing|gone) (?:\\S+ )?(?:on|from) @|@ is missing");
+    /// A fault of a member or of its files, or the question whether a fault has cost data.
+    private static final Pattern OTHER_MATTER =
+            Sentence.wholeWords("(?:tls|ssh|private|ca|cert\\w*(?: and)?) keys?|key (?:files?|pair)|etcd"
+                    + " (?:pod|secret|statefulset)s?|(?:missing|gone) (?:\\S+ )?(?:on|from) @|@ is"
+                    + " missing|(?:did|were|are) any keys (?:go )?(?:missing|gone)");
     private static final Pattern ABOUT_PLAN = Sentence.wholeWords("will|wont|would|if|plan");
 
     private static final Pattern PATH =

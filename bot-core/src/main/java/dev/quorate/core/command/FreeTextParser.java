@@ -150,7 +150,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                     var mayAskAboutPlan = isQuestion && known.hasOpenRun().getAsBoolean();
                     var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
                     return needsDiagnosis && !objects && !guesser.mayAskForMore()
-                            ? guesser.diagnose() : guesser.offerLikeliest(mayObject);
+                            ? guesser.diagnose()
+                            : guesser.offerLikeliest(mayObject);
                 });
     }
 

@@ -68,8 +68,8 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
     private static final Pattern CALL_REQUEST =
             Sentence.wholeWords("(?:" + Sentence.IMPERATIVE_START + "|^(?:can )?(?:somebody|someone)"
                     + " )(?:wake|ping|call|page|phone|ring|notify|text|contact|escalate)(?="
-                    + " (?!@|etcd|cluster|fails|times|is))|^escalate|out"
-                    + " of bed|wake (?:\\S+ ){0,3}up");
+                    + " (?!@|etcd|cluster|fails|times|is))|^escalate"
+                    + "|(?:get|drag) (?:\\S+ ){1,6}out of bed|wake (?:\\S+ ){0,3}up");
 
     /// Whether the words ask something, and neither order nor report.
     boolean isQuestion() {

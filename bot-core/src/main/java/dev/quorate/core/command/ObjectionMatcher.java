@@ -44,7 +44,8 @@ record ObjectionMatcher(Sentence sentence) {
                     WRONG_PREFIX + HOST_NOUNS,
                     Sentence.IMPERATIVE_START + "not (?:@|(?:that|this) " + HOST_NOUNS + ")",
                     // Disagreement.
-                    "veto|objection|(?:i|we) (?:object|disagree)|(?:im|am|are) against|" + DONT + " agree",
+                    "veto|(?<!no |any |without )objection|(?:i|we) (?:object|disagree)|(?:im|am|are) against|" + DONT
+                            + " agree",
                     "(?:bad|terrible|not a good) idea|not (?:ok|okay|fine|happy|comfortable) with (?:this|that|it|the"
                             + " plan)",
                     // Orders to end a plan.
@@ -58,7 +59,7 @@ record ObjectionMatcher(Sentence sentence) {
     private static final Pattern HESITANT_OBJECTION = Sentence.wholeWords(Sentence.IMPERATIVE_START
             + "(?:stop|halt|pause|cancel|abort|wait|undo|hold on|hang on)|" + WRONG_PREFIX + "(?:ip|address|cluster)");
     private static final Pattern QUESTION_START =
-            Pattern.compile("(?:why|whats?|how|when|who|which|if|is|are|does|did) ");
+            Pattern.compile("(?:why|whats?|how|when|who|which|if|is|are|does|did|would(?! you| rather)) ");
 
     /// Whether the words can hardly mean anything else.
     boolean isFirm() {

@@ -49,9 +49,11 @@ final class SampleMessages {
         var words = sentence.words().stream().flatMap(List::stream).collect(Collectors.joining(" "));
         var message = toVector(toStems(words, hasOpenPlan));
         var similarities = new LinkedHashMap<String, Double>();
-        centroids.forEach((command, centroid) -> similarities.put(command, message.entrySet().stream()
-                .mapToDouble(stem -> stem.getValue() * centroid.getOrDefault(stem.getKey(), 0.0))
-                .sum()));
+        centroids.forEach((command, centroid) -> similarities.put(
+                command,
+                message.entrySet().stream()
+                        .mapToDouble(stem -> stem.getValue() * centroid.getOrDefault(stem.getKey(), 0.0))
+                        .sum()));
         return similarities;
     }
 
@@ -59,7 +61,8 @@ final class SampleMessages {
         var stems = Stream.of(text.split("[^a-z@]+", 0))
                 .filter(word -> !word.isEmpty() && !Synonyms.isArticle(word))
                 .map(word -> word.substring(0, Math.min(STEM_LENGTH, word.length())));
-        return Stream.concat(stems, hasOpenPlan ? Stream.of(OPEN_PLAN) : Stream.empty()).collect(Collectors.toSet());
+        return Stream.concat(stems, hasOpenPlan ? Stream.of(OPEN_PLAN) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     /// A word that no sample has counts as rare, so a message on another subject is like none.
@@ -71,7 +74,8 @@ final class SampleMessages {
     }
 
     private static void normalize(Map<String, Double> vector) {
-        var length = Math.sqrt(vector.values().stream().mapToDouble(weight -> weight * weight).sum());
+        var length = Math.sqrt(
+                vector.values().stream().mapToDouble(weight -> weight * weight).sum());
         vector.replaceAll((_, weight) -> weight / length);
     }
 }

@@ -69,7 +69,7 @@ final class Synonyms {
         members: nodes hosts servers machines instances peers masters voters memberlist
         leader: leadership lead leads leading primary
         master:
-        snapshot: backup bkp bakup dump
+        snapshot: snap backup bkp bakup dump
         snapshots: backups
         logs: log tail journal journalctl logfile syslog
         history: audit

@@ -115,7 +115,11 @@ public record CommandOffers(
     /// healthy cluster.
     private boolean wouldWork(String command, Observed now) {
         if (!(grammar.parse(command) instanceof ParsedCommand.PlanRequest)) {
-            return true;
+            // Beside an open plan, `remove` and `add` without a member are about its steps.
+            return now.seen().exam().runs().isEmpty()
+                    || grammar.listCommandForms().stream()
+                            .noneMatch(form ->
+                                    form.requestsPlan() && form.leadingWords().equals(command));
         }
         var request = BotCommand.parse(command);
         return now.seen().exam().underWay().isEmpty()

@@ -143,10 +143,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
     }
 
     private static Report.Row listMore(List<String> commands) {
-return Report.Row.text("More: `" + String.join("`, `", commands) + "`");
-}
+        return Report.Row.text("More: `" + String.join("`, `", commands) + "`");
+    }
 
-private Report diagnose(ClusterState seen, Planner planner) {
+    private Report diagnose(ClusterState seen, Planner planner) {
         var named = findNamedHosts(seen);
         var only = named.size() == 1 ? Optional.of(new Target(named.getFirst().value())) : Optional.<Target>empty();
         var diagnosis =
@@ -168,15 +168,18 @@ private Report diagnose(ClusterState seen, Planner planner) {
                 .ifPresent(
                         paste -> more.addAll(new ErrorExplanation(paste, seen, diagnosis.findings(), planner).rows()));
         if (!inquiry.guess().alternatives().isEmpty()) {
-more.add(listMore(inquiry.guess().alternatives()));
-}
-// The line that announces a second answer stays the last one.
+            more.add(listMore(inquiry.guess().alternatives()));
+        }
+        // The line that announces a second answer stays the last one.
         rows.addAll(diagnosis.moreFollows() && end == rows.size() ? end - 1 : end, more);
         if (inquiry.paste().filter(paste -> !paste.isKnown()).isPresent()) {
             rows.addFirst(Report.Row.text("I do not know this error. Here is the state of the cluster."));
         }
-        return diagnosis.withRows(rows).offering(Stream.concat(diagnosis.buttons().stream(), inquiry.guess().alternatives().stream()).toList());
-}
+        return diagnosis
+                .withRows(rows)
+                .offering(Stream.concat(diagnosis.buttons().stream(), inquiry.guess().alternatives().stream())
+                        .toList());
+    }
 
     /// Whoever asks whether all is well needs no cure for each note.
     private Report shortenNotes(Report diagnosis) {
@@ -185,7 +188,10 @@ more.add(listMore(inquiry.guess().alternatives()));
         if (diagnosis.moreFollows()) {
             rows.add(diagnosis.rows().getLast());
         }
-        return offerMore(diagnosis.withRows(rows).offering(List.of()), Stream.concat(inquiry.guess().alternatives().stream(), Stream.of("diagnose", "health")).toList());
+        return offerMore(
+                diagnosis.withRows(rows).offering(List.of()),
+                Stream.concat(inquiry.guess().alternatives().stream(), Stream.of("diagnose", "health"))
+                        .toList());
     }
 
     @Override
@@ -289,9 +295,9 @@ more.add(listMore(inquiry.guess().alternatives()));
             if (inquiry.topic() == Topic.STEPS) {
                 rows.addAll(new PlanExplanation(plan, seen).rowsOn(Topic.STEPS));
             } else if (inquiry.topic() == Topic.CLIENTS) {
-// After a rebuild, that is where the clients to restart are named.
-rows.add(Report.Row.text(episode.recap().toLine(Recap.Part.LEFT_TO_DO)));
-} else if (inquiry.topic() == Topic.UNDO) {
+                // After a rebuild, that is where the clients to restart are named.
+                rows.add(Report.Row.text(episode.recap().toLine(Recap.Part.LEFT_TO_DO)));
+            } else if (inquiry.topic() == Topic.UNDO) {
                 rows.addFirst(Report.Row.text("A run that has ended cannot be rolled back."));
             }
         });

@@ -64,9 +64,10 @@ final class OffersTest {
 
     @Test
     void the_words_rank_before_the_situation() throws InterruptedException {
-        assertThat(offer("bob", "xyzzy plugh frobnicate certs quux").commands())
+        assertThat(offer("bob", "need cause and duration for the postmortem doc")
+                        .commands())
                 .hasSize(3)
-                .startsWith("certificates");
+                .containsExactlyInAnyOrder("postmortem", "explain time", "explain cause");
     }
 
     @Test
