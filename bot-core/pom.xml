@@ -60,6 +60,7 @@
                 <include>dev/quorate/core/testing/*.class</include>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
                 <include>dev/quorate/core/detect/Ward*.class</include>
+                <include>dev/quorate/core/detect/metrics/*</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
                 <include>dev/quorate/core/delivery/**/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>
