@@ -90,24 +90,23 @@ final class SlackDecisionsLabTest {
     }
 
     @Test
-    void a_lost_cluster_is_recovered_by_two_who_typed_its_name_and_why() throws Exception {
+    void a_lost_cluster_is_recovered_by_two_who_typed_its_name() throws Exception {
         try (var room = SlackRoom.in(folder, "slack-recover.txt")) {
             Lab.hurt(3, "wipe");
             Lab.hurt(2, "wipe");
             Lab.hurt(1, "kill");
             var card = room.asks(SlackRoom.ALICE, "recover cluster from 10.0.1.1");
-            var why = "two disks are gone and nobody can write";
-            room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("reason", why, "cluster", "prod"));
+            room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("cluster", "prod"));
             room.isTold(SlackRoom.BOB, "is for lab, not for prod");
-            room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("reason", why, "cluster", "lab"));
+            room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("cluster", "lab"));
             room.reads(card, "bob approved");
-            room.fillsIn(SlackRoom.CAROL, card, "approve-in-words", Map.of("reason", "I agree", "cluster", "lab"));
+            room.fillsIn(SlackRoom.CAROL, card, "approve-in-words", Map.of("cluster", "lab"));
             room.reads(card, "Done:");
             room.reads(card, ".png]");
             room.reads(card, "Result:");
             assertThat(room.thread(card))
                     .containsSubsequence("bob approved", "approved by bob, carol", "Done:")
-                    .contains(why);
+                    .contains("The quorum cannot return by itself", "alice asked for a repair that I suggest");
             room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
