@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +20,26 @@ final class VersionsPageTest {
     void the_page_has_every_row_of_the_table() throws IOException {
         holds(
                 "<!-- table of effects -->\n",
-                "| when | etcd | it | what to do | source |\n|---|---|---|---|---|\n"
-                        + Arrays.stream(VersionEffect.values())
-                                .map(row -> "| " + row.moment().words() + " | " + row.versions() + " | " + row.effect()
-                                        + " | " + row.remedy() + " | " + link(row.source()) + " |\n")
-                                .collect(Collectors.joining()));
+                Arrays.stream(VersionEffect.values())
+                        .map(VersionEffect::moment)
+                        .distinct()
+                        .map(VersionsPageTest::section)
+                        .collect(Collectors.joining()));
+    }
+
+    private static String section(VersionEffect.Moment moment) {
+        var heading = moment.words().startsWith("at ") ? capitalize(moment.words()) : "When " + moment.words();
+        return "### " + heading + "\n\n"
+                + Arrays.stream(VersionEffect.values())
+                        .filter(row -> row.moment() == moment)
+                        .map(row -> "- **" + row.versions() + "**: etcd " + row.effect() + " (" + link(row.source())
+                                + "). " + capitalize(row.remedy()) + ".\n")
+                        .collect(Collectors.joining())
+                + "\n";
+    }
+
+    private static String capitalize(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     @Test
@@ -38,13 +54,16 @@ final class VersionsPageTest {
 
     @Test
     void the_page_has_every_successor() throws IOException {
-        holds(
-                "<!-- table of successors -->\n",
-                "| gone | write instead |\n|---|---|\n"
-                        + RenamedFlag.ALL.stream()
-                                .map(flag -> "| `--" + flag.name() + "` | "
-                                        + (flag.isGate() ? "the feature gate `" : "`--") + flag.successor() + "` |\n")
-                                .collect(Collectors.joining()));
+        var byLosesPrefix = RenamedFlag.ALL.stream()
+                .collect(Collectors.groupingBy(flag -> flag.name().equals("experimental-" + flag.successor())));
+        var shortened = byLosesPrefix.getOrDefault(true, List.of()).stream()
+                .map(flag -> "`--" + flag.name() + "`")
+                .collect(Collectors.joining(" ", "| ", " | the same without `experimental-` |\n"));
+        var renamed = byLosesPrefix.getOrDefault(false, List.of()).stream()
+                .map(flag -> "| `--" + flag.name() + "` | " + (flag.isGate() ? "the feature gate `" : "`--")
+                        + flag.successor() + "` |\n")
+                .collect(Collectors.joining());
+        holds("<!-- table of successors -->\n", "| gone | write instead |\n|---|---|\n" + shortened + renamed);
     }
 
     private static void holds(String start, String table) throws IOException {

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +22,7 @@ class SymptomsPageTest {
 
         This page lists every problem that [`diagnose`](../operating/diagnosis.md) can recognize. To look one up, search the page for the error message that you see.
 
-        Each problem has a code, which appears in the output of `--json`. Codes never change, so scripts can match them.
-        In the commands, `X` stands for the address of a member. "The bot" is Quorate itself.
+        Each entry gives the code, the symptom, the cause and, in italics, the cure. Codes appear in `--json`, and never change. `X` stands for a member's address.
         """;
 
     @Test
@@ -42,12 +43,26 @@ class SymptomsPageTest {
     }
 
     private static String section(Layer layer) {
-        return "\n## " + heading(layer) + "\n\n| Code | Symptom | Cause | What to do |\n|---|---|---|---|\n"
-                + Findings.codes().stream()
-                        .filter(code -> code.layer() == layer)
-                        .map(code -> "| `" + code.id() + "` | " + code.symptom() + " | " + code.cause() + " | "
-                                + code.cure() + " |\n")
-                        .collect(Collectors.joining());
+        var bySymptom = Findings.codes().stream()
+                .filter(code -> code.layer() == layer)
+                .collect(Collectors.groupingBy(Code::symptom, LinkedHashMap::new, Collectors.toList()));
+        return "\n## " + heading(layer) + "\n\n"
+                + bySymptom.values().stream().map(SymptomsPageTest::entry).collect(Collectors.joining());
+    }
+
+    /// Findings with the same symptom are listed below it, because the reader has to tell them apart.
+    private static String entry(List<Code> codes) {
+        var first = codes.getFirst();
+        var symptom = first.symptom().endsWith(".") ? first.symptom() : first.symptom() + ".";
+        if (codes.size() == 1) {
+            return item(first, symptom + " ");
+        }
+        return "- " + symptom + "\n"
+                + codes.stream().map(code -> "  " + item(code, "")).collect(Collectors.joining());
+    }
+
+    private static String item(Code code, String opening) {
+        return "- **`" + code.id() + "`**: " + opening + code.cause() + " *" + code.cure() + "*\n";
     }
 
     private static String heading(Layer layer) {

@@ -221,11 +221,11 @@ final class CheckRebootCommandTest {
         var section = Files.readString(Path.of("../docs/reference/json.md"))
                 .split("### Reasons for a reboot\n", 2)[1]
                 .split("\n#", 2)[0];
-        assertThat(Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (\\w+)")
+        assertThat(Pattern.compile("(?m)^\\| `([a-z`, -]+)` \\| (\\w+)")
                         .matcher(section)
                         .results()
                         .filter(row -> !row.group(1).equals("code"))
-                        .map(row -> row.group(1) + " " + row.group(2)))
+                        .flatMap(row -> Stream.of(row.group(1).split("`, `")).map(id -> id + " " + row.group(2))))
                 .containsExactlyElementsOf(Stream.of(RebootCode.values())
                         .map(code -> code.id()
                                 + switch (code.weight()) {
