@@ -1,0 +1,76 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/upgrade and story.bash share these variables
+# The bot of a StatefulSet with TLS and a password is replaced while it holds a pod. It keeps the earlier Roles.
+
+# shellcheck source=deploy/testbed/statefulset.d/stage.bash
+source "$root/deploy/testbed/statefulset.d/stage.bash"
+# shellcheck source=deploy/testbed/statefulset.d/plans.bash
+source "$root/deploy/testbed/statefulset.d/plans.bash"
+# shellcheck source=deploy/testbed/statefulset.d/rebuild-plans.bash
+source "$root/deploy/testbed/statefulset.d/rebuild-plans.bash"
+# shellcheck source=deploy/testbed/upgrade.d/moments.bash
+source "$root/deploy/testbed/upgrade.d/moments.bash"
+
+# Most waits ask the bot, which limits how often a person may.
+poll_seconds=3
+keeps_chats=yes
+
+play_upgrade() {
+  local this_program=$program
+  dpkg-deb --extract "$earlier" "$work/earlier"
+  program=$work/earlier/usr/bin/quorate
+  install_for upgrade
+  start_change_log
+  expect_version "$(dpkg-deb --field "$earlier" Version)"
+  write_old_moment
+  halt_a_replacement
+  upgrade_to "$this_program"
+  finish_the_replacement
+  restore_keys_across_upgrade
+  restore_old_moment
+  expect "$(record verify)" 'match'
+}
+
+record() { "$program" record "$@" --config "$state/quorate.yaml"; }
+
+expect_version() { has_logged "quorate $1 ready, " || wrong "the bot is not version $1."; } # VERSION
+
+# Once the pod has its helper, the bot loses the right to add the container in which etcd joins.
+halt_a_replacement() {
+  break_for_plan etcd-1 wipe data-wiped
+  await_incident
+  stop_at 'replace member etcd-1' 'hold the pod'
+  kubectl get role quorate-repair-etcd -o json | jq '.rules[].resources -= ["pods/ephemeralcontainers"] | del(.rules[] | select(.resources == []))' \
+    | kubectl replace -f - >/dev/null
+  expect_halt ephemeralcontainers
+  tell "the run $plan has halted"
+}
+
+# The load compacts every few seconds, which would leave a gap in the log. Other clients write while no bot runs.
+upgrade_to() { # PROGRAM
+  local last_logged
+  lab load stop
+  last_logged=$(read_header revision)
+  await has_logged_changes_to "$last_logged"
+  stop_bot
+  write_keys 20 etcd-0
+  write_unwatched_moment
+  program=$1
+  start_bot_and_listen
+  expect_version "$(property revision)"
+  expect_no_gap_since "$last_logged"
+  lab load start >/dev/null
+}
+
+finish_the_replacement() {
+  local pods
+  pods=$(list_pods)
+  expect_same_incident
+  allow_repairs
+  follow_run bob "retry $plan"
+  expect_done
+  expect_rebuilt
+  [[ $(comm -12 <(say "$pods") <(list_pods) | wc -l) == 2 ]] || wrong 'the run has restarted another pod.'
+  expect_incident_ended_by 'replace member etcd-1'
+  # The restore will give up most of these writes.
+  members_have_writes || wrong 'a member lacks acknowledged writes.'
+}
