@@ -16,10 +16,14 @@ import java.util.function.Consumer;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One connection to a host. It is opened on first use, reused, and discarded and reopened after any failure.
 public final class SshConnection implements ScriptRunner, IdleConnections.Connection, AutoCloseable {
-    /// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
+    private static final Logger LOG = LoggerFactory.getLogger(SshConnection.class);
+
+/// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
     private static final int MAX_CHANNELS = 8;
 
     /// A command starts within this time or never, because another bot acts ten seconds after our lease ends.
@@ -80,10 +84,13 @@ public final class SshConnection implements ScriptRunner, IdleConnections.Connec
         }
         var execution = new RemoteExecution(this, command, reader, sending);
         executions.add(execution);
-        try {
+var start = System.nanoTime();
+try {
             return blameJumpHost(execution.runUntil(deadline));
         } finally {
-            executions.remove(execution);
+            var millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+LOG.debug("ran {} on {} in {} ms", command.script().title(), login.address(), millis);
+executions.remove(execution);
             dropRetired();
             releaseChannel();
         }
