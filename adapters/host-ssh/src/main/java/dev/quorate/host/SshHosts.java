@@ -158,8 +158,10 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        // Work on data is tried over its own connection, whose login then costs the run no time.
+        var worksOnData = probes.stream().anyMatch(Probe.WritableData.class::isInstance);
         return new HostProbeRunner(redaction, observer.walDirectory(host))
-                .run(probes, connectionFor(host), Deadline.after(deadline));
+                .run(probes, worksOnData ? dataConnectionFor(host) : connectionFor(host), Deadline.after(deadline));
     }
 
     /// Closes all connections. Commands still running on a host end at their own time limit.

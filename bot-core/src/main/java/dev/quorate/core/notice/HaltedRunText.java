@@ -47,6 +47,7 @@ public final class HaltedRunText {
     public static String describeChanges(RunProgress progress) {
         return progress.hasChangedAnything()
                 ? describeDoneSteps(progress)
+                        + describeConcurrentSteps(progress)
                         + KeyResultText.describeUnfinished(progress)
                         + describePointOfNoReturn(progress, true)
                 : "Nothing has been changed.";
@@ -115,6 +116,14 @@ public final class HaltedRunText {
                 ? done
                 : done + " Earlier, I skipped the undo of " + listStepTitles(progress, stepsLeftInPlace(progress))
                         + ".";
+    }
+
+    private static String describeConcurrentSteps(RunProgress progress) {
+        var steps = progress.concurrentSteps();
+        return steps.isEmpty()
+                ? ""
+                : " I have also begun "
+                        + listStepTitles(progress, steps.stream().mapToInt(Integer::intValue)) + ".";
     }
 
     static IntStream stepsLeftInPlace(RunProgress progress) {

@@ -144,10 +144,20 @@ public record RunProgress(
         return mark.isUndo() ? Math.min(verified, mark.step()) : verified;
     }
 
+    /// Returns the later steps that have begun together with the one at the mark, and have no result yet.
+    public List<Integer> concurrentSteps() {
+        return mark.isUndo()
+                ? List.of()
+                : IntStream.rangeClosed(mark.step() + 1, begun).boxed().toList();
+    }
+
     /// Returns the step with which an abort begins. A step that failed or was not done may still be half done, such
     /// as a unit that was masked but could not be stopped. If it has an undo, that first checks whether there is
     /// anything to undo.
     public int firstStepToUndo() {
+        if (!concurrentSteps().isEmpty()) {
+            return begun;
+        }
         return mark.isUndo() || phase.mayHaveActed() || isHalfDone() || isOnlyComparisonLeft() || mayFollowLoneStart()
                 ? mark.step()
                 : mark.step() - 1;

@@ -103,10 +103,7 @@ final class RunProgressBuilder {
                 resumeRunning();
                 permittedAt = entry.at();
             }
-            case RunEvent.Intended(var at) -> {
-                moveTo(at, RunProgress.StepPhase.INTENDED);
-                lastBegunStep = Math.max(lastBegunStep, at.step());
-            }
+            case RunEvent.Intended(var at) -> applyIntended(at);
             case RunEvent.Acted(var at, _) -> moveTo(at, RunProgress.StepPhase.ACTED);
             case RunEvent.Advanced(_, var how) -> statusText = how;
             case RunEvent.Unknown(var at, var why) -> failAt(at, RunProgress.StepPhase.UNKNOWN, why);
@@ -176,12 +173,26 @@ final class RunProgressBuilder {
         statusText = why;
     }
 
+    /// A step that begins while an earlier one has no result yet runs beside it. The mark stays at the earlier one.
+    private void applyIntended(Mark at) {
+        var isConcurrent = phase == RunProgress.StepPhase.INTENDED && !at.isUndo() && at.step() > mark.step();
+        if (!isConcurrent) {
+            moveTo(at, RunProgress.StepPhase.INTENDED);
+        }
+        lastBegunStep = Math.max(lastBegunStep, at.step());
+    }
+
     private void applyVerified(RunEvent.Verified event) {
         var at = event.mark();
-        if (!at.isUndo()) {
+        if (at.isUndo()) {
+            moveTo(Mark.back(at.step() - 1), RunProgress.StepPhase.UNTOUCHED);
+        } else {
             verifiedStep = at.step();
+            var hasNextBegun = lastBegunStep > at.step();
+            moveTo(
+                    Mark.forward(at.step() + 1),
+                    hasNextBegun ? RunProgress.StepPhase.INTENDED : RunProgress.StepPhase.UNTOUCHED);
         }
-        moveTo(at.isUndo() ? Mark.back(at.step() - 1) : Mark.forward(at.step() + 1), RunProgress.StepPhase.UNTOUCHED);
         baseline = StateDrift.nextBaseline(request.plan(), lastBegunStep, baseline, event.seen());
         deferrals = 0;
         triesWithoutEffect = 0;

@@ -192,7 +192,7 @@ final class RebootHandler {
 
     private Optional<String> awaitVerified(RebootRecovery.RepeatedStep repeat, HostPort.ActionResult actionResult)
             throws InterruptedException {
-        actionResult.view().ifPresent(observer::rememberHostView);
+        actionResult.view().ifPresent(view -> observer.rememberHostView(view, clock.elapsed()));
         var wait = new PollTimer(clock, VERIFY_TIMEOUT);
         var missing = failureReason(repeat.after().on(observer.observeAgain()));
         while (missing.isPresent() && actionResult.outcome() instanceof CallOutcome.Done && wait.hasTimeLeft()) {

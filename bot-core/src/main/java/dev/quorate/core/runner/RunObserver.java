@@ -122,7 +122,8 @@ final class RunObserver implements AutoCloseable {
                 || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
             return observeWithLostHosts();
         }
-        if (!mark.isUndo() && needsAllHosts(plan.step(mark.step()), latest.get())) {
+        if (!mark.isUndo()
+                && (needsAllHosts(plan.step(mark.step()), latest.get()) || isConcurrentHostStale(mark, latest.get()))) {
             return withStepDetails(observeAll());
         }
         return isLatestFresh() && !outdated && isFocusFresh() ? withStepDetails(latest.get()) : observeAgain();
@@ -213,6 +214,16 @@ final class RunObserver implements AutoCloseable {
         return step.pointOfNoReturn() && (step.risk() == Risk.DISASTER || !areAllHostsFresh(seen));
     }
 
+    private boolean isConcurrentHostStale(Mark mark, ClusterState seen) {
+        return !ConcurrentSteps.after(new StepAttempt(plan, mark), seen).stream()
+                .allMatch(this::isHostFresh);
+    }
+
+    /// Whether the host of a step other than the current one was read recently enough to act there.
+    boolean isHostFresh(StepAttempt concurrent) {
+        return isWithin(MAX_AGE, hostsRead.get(ConcurrentSteps.hostOf(concurrent)));
+    }
+
     /// Checks that this step's host was read recently. If the previous step was on another host, its view may date
     /// from the start of the run.
     private boolean isFocusFresh() {
@@ -243,9 +254,9 @@ final class RunObserver implements AutoCloseable {
         viewAfterAction = Optional.empty();
     }
 
-    /// Stores the view from the SSH session that executed the action.
-    void rememberHostView(HostView view) {
-        viewAfterAction = Optional.of(new ViewAfterAction(view, clock.elapsed()));
+    /// Stores the view from the SSH session that executed the action, and ended at `at`.
+    void rememberHostView(HostView view, Duration at) {
+        viewAfterAction = Optional.of(new ViewAfterAction(view, at));
     }
 
     /// Called while the step is not verified. A host action is checked on the host, but a start at the member's

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.notice.SetAsideDataText;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
@@ -25,6 +26,9 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -51,6 +55,8 @@ import java.util.function.UnaryOperator;
 ///   observing, never by repeating.
 /// - A step counts as done when its check holds, whatever the action has answered.
 /// - A `stop` takes effect between steps, or during a step that only reads. A shutdown ends any wait.
+///
+/// [ConcurrentSteps] are intended and sent together. Their answers are then recorded and verified in the plan's order.
 public final class StepRunner implements AutoCloseable {
     /// How long a difference may last before it counts as real. It may be an election, or a unit between two
     /// states.
@@ -67,6 +73,11 @@ public final class StepRunner implements AutoCloseable {
     private final RebootHandler rebootHandler;
     private final HaltHandler haltHandler;
     private final NotNowPauses notNowPauses;
+
+    /// The answers to steps that were sent before their turn. Without one, as after a crash, an observation decides.
+    private final Map<Mark, Answer> earlyAnswers = new HashMap<>();
+
+    private record Answer(Mark mark, ActionExecutor.Result result, Duration at) {}
 
     StepRunner(
             Permit permit,
@@ -101,6 +112,7 @@ public final class StepRunner implements AutoCloseable {
     /// Begins a step that has not been attempted yet.
     StepOutcome begin(RunProgress progress, Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
+        earlyAnswers.clear();
         var seen = awaitNoDrift(progress, mark);
         return carryOut(attempt, decider.beforeAction(progress, attempt, seen));
     }
@@ -108,6 +120,11 @@ public final class StepRunner implements AutoCloseable {
     /// Finds out what happened to an intended action with an unknown outcome. Only reads.
     StepOutcome resolveUnknown(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
+        var early = earlyAnswers.remove(mark);
+        if (early != null) {
+            observer.beforeActions(attempt.actions());
+            return carryOut(attempt, judgeAnswer(attempt, early, List.of()));
+        }
         var wait = new UnknownOutcomeWait(run, attempt);
         var since = clock.elapsed();
         var decision = wait.decide(observer.observeDuringWait(since));
@@ -202,21 +219,64 @@ public final class StepRunner implements AutoCloseable {
                 ? SetAsideDataText.describeDataExtent(
                         observer.withHostData(seen), aside.get().host())
                 : Optional.<String>empty();
-        if (!run.recorder().appendUnlessStopped(run.id(), new RunEvent.Intended(mark))) {
+        var intended = recordIntentions(attempt, seen);
+        if (intended.isEmpty()) {
             return new StepDecision.Yield();
         }
-        var actions = attempt.actions(seen);
-        observer.beforeActions(actions);
+        observer.beforeActions(attempt.actions(seen));
+        var answers = sendAll(intended, seen);
+        answers.stream().skip(1).forEach(early -> earlyAnswers.put(early.mark(), early));
+        return judgeAnswer(attempt, answers.getFirst(), extent.stream().toList());
+    }
+
+    /// Returns the steps that were recorded before anybody said stop. A step that is tried again goes alone.
+    private List<StepAttempt> recordIntentions(StepAttempt first, ClusterState seen) {
+        var wanted = new ArrayList<>(List.of(first));
+        if (run.progress().begun() < first.mark().step()) {
+            ConcurrentSteps.after(first, seen).stream()
+                    .takeWhile(observer::isHostFresh)
+                    .forEach(wanted::add);
+        }
+        var intended = new ArrayList<StepAttempt>();
+        for (var attempt : wanted) {
+            if (!run.recorder().appendUnlessStopped(run.id(), new RunEvent.Intended(attempt.mark()))) {
+                break;
+            }
+            intended.add(attempt);
+        }
+        return intended;
+    }
+
+    /// In simulated time, threads would save nothing, and make the order a matter of chance.
+    private List<Answer> sendAll(List<StepAttempt> attempts, ClusterState seen) throws InterruptedException {
+        if (attempts.size() > 1 && clock.isRealTime()) {
+            return BatchRunner.mapAllInParallel(attempts, attempt -> send(attempt, seen));
+        }
+        var answers = new ArrayList<Answer>();
+        for (var attempt : attempts) {
+            answers.add(send(attempt, seen));
+        }
+        return answers;
+    }
+
+    private Answer send(StepAttempt attempt, ClusterState seen) throws InterruptedException {
+        var mark = attempt.mark();
         var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
-        return switch (executor.execute(mark, actions, seen, deadline, transferListener(mark, seen))) {
+        var result = executor.execute(mark, attempt.actions(seen), seen, deadline, transferListener(mark, seen));
+        return new Answer(mark, result, clock.elapsed());
+    }
+
+    private StepDecision judgeAnswer(StepAttempt attempt, Answer answer, List<String> notes)
+            throws InterruptedException {
+        var mark = attempt.mark();
+        return switch (answer.result()) {
             case ActionExecutor.Sent(var result) -> {
-                result.view().ifPresent(observer::rememberHostView);
+                result.view().ifPresent(view -> observer.rememberHostView(view, answer.at()));
                 journal.flush(mark);
                 if (result.outcome() instanceof CallOutcome.Refused) {
                     journal.finishStep(mark);
                 }
-                yield decider.afterAction(
-                        attempt, result.outcome(), extent.stream().toList());
+                yield decider.afterAction(attempt, result.outcome(), notes);
             }
             case ActionExecutor.Blocked blocked -> {
                 journal.finishStep(mark);
@@ -226,6 +286,7 @@ public final class StepRunner implements AutoCloseable {
     }
 
     private StepOutcome redoAfterReboot(Mark mark) throws InterruptedException {
+        earlyAnswers.clear();
         journal.finishStep(mark);
         var progress = run.progress();
         return switch (rebootHandler.redoLostSteps(progress, run.absenceWait())) {

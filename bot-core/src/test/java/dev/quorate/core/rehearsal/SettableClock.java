@@ -9,6 +9,7 @@ public final class SettableClock implements Clock {
     private Instant now;
     private Duration skew = Duration.ZERO;
     private int boots;
+    private boolean isRealTime;
 
     public SettableClock(Instant start) {
         now = start;
@@ -37,6 +38,16 @@ public final class SettableClock implements Clock {
     /// Shifts the wall clock forward or back. No time elapses.
     public synchronized void set(Duration by) {
         skew = skew.plus(by);
+    }
+
+    /// Makes the bot use the threads that it uses in real time. The time itself stays simulated.
+    public synchronized void pretendRealTime() {
+        isRealTime = true;
+    }
+
+    @Override
+    public synchronized boolean isRealTime() {
+        return isRealTime;
     }
 
     public synchronized void advance(Duration time) {

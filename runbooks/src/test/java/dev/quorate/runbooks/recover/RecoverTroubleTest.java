@@ -75,7 +75,7 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text())
                     .startsWith("void: ")
                     .contains("the cluster has a quorum again", "`recover cluster from 10.0.1.1`");
-            assertThat(bot.kinds()).isEqualTo("Disable Enable");
+            assertThat(bot.kinds()).isEqualTo("Disable Disable Enable Enable");
         }
     }
 

@@ -64,7 +64,7 @@ final class GroundTruth {
         return world.memory.auditRecord().entries(run.run()).stream()
                         .filter(entry -> entry.event() instanceof RunEvent.Intended)
                         .count()
-                > 1;
+                > 1 + run.concurrentSteps().size();
     }
 
     /// Checks that before a run's first action the members are those that the approvers saw. If no member could be

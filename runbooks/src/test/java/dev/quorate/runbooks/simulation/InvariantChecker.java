@@ -135,31 +135,26 @@ final class InvariantChecker {
             locks(run, last.event(), lock);
             return;
         }
-        var intended = intention(run)
+        var mark = markOf(run, onHost);
+        var intended = intention(run, mark)
                 .orElseThrow(
                         () -> new InvariantViolation(what + " without an intention on record; phase " + run.phase()));
         approved(run, what);
         world.truth.acts(run, onHost.map(Action.OnHost::host));
-        var actions = planned(run, what, onHost);
+        var actions = planned(run, mark, what, onHost);
         if (!made.add(run.run() + " " + intended + " " + what)) {
             throw new InvariantViolation(what + " was made twice for one intention");
         }
         disaster = run.request().plan().step(run.mark().step()).risk() == Risk.DISASTER;
         var isAll = onHost.filter(action -> !action.equals(actions.getLast())).isEmpty();
         sent = Optional.of(new Sent(
-                run.run(),
-                run.mark(),
-                intended,
-                kind,
-                isAll,
-                world.cluster.acts().size(),
-                world.faults));
+                run.run(), mark, intended, kind, isAll, world.cluster.acts().size(), world.faults));
     }
 
     /// A run locks only an etcd that is stopped, in the place of a start or after it has recorded that it will.
     private void locks(RunProgress run, RunEvent last, Action.LockStart lock) {
         approved(run, lock.toString());
-        var isAnnounced = intention(run).isPresent() || last instanceof RunEvent.Advanced;
+        var isAnnounced = intention(run, run.mark()).isPresent() || last instanceof RunEvent.Advanced;
         var view = world.cluster.observe(lock.host(), Optional.empty(), Duration.ZERO);
         if (!isAnnounced || view.unit().filter(HostView.UnitFacts::running).isPresent()) {
             throw new InvariantViolation(lock + " was not announced, or etcd runs there");
@@ -182,12 +177,21 @@ final class InvariantChecker {
         sent = Optional.empty();
     }
 
+    /// An action belongs to the step at the run's mark, or to one that has begun with it.
+    private static Mark markOf(RunProgress run, Optional<Action.OnHost> onHost) {
+        return run.concurrentSteps().stream()
+                .filter(number ->
+                        onHost.filter(run.plan().step(number).action()::equals).isPresent())
+                .map(Mark::forward)
+                .findFirst()
+                .orElse(run.mark());
+    }
+
     /// Returns the sequence number of the intention that has no recorded outcome yet.
-    private Optional<Long> intention(RunProgress run) {
+    private Optional<Long> intention(RunProgress run, Mark of) {
         return run.phase() == RunProgress.StepPhase.INTENDED
                 ? world.memory.auditRecord().entries(run.run()).reversed().stream()
-                        .filter(entry ->
-                                entry.event() instanceof RunEvent.Intended(var mark) && mark.equals(run.mark()))
+                        .filter(entry -> entry.event() instanceof RunEvent.Intended(var mark) && mark.equals(of))
                         .map(RunEntry::sequence)
                         .findFirst()
                 : Optional.empty();
@@ -219,8 +223,9 @@ final class InvariantChecker {
         }
     }
 
-    private static List<? extends Action> planned(RunProgress run, String what, Optional<Action.OnHost> onHost) {
-        var step = run.request().plan().step(run.mark().step());
+    private static List<? extends Action> planned(
+            RunProgress run, Mark mark, String what, Optional<Action.OnHost> onHost) {
+        var step = run.request().plan().step(mark.step());
         var actions = run.mark().isUndo()
                 ? step.undo() instanceof Undo.By(_, var back, _) ? back : List.<Action>of()
                 : List.of(step.action());
@@ -261,15 +266,17 @@ final class InvariantChecker {
 
     /// An action may be intended again only after the record says that the last attempt did not happen.
     private static void notBlindly(List<RunEntry> entries, Mark mark) {
-        var before = entries.subList(0, entries.size() - 1).reversed().stream()
+        var last = entries.subList(0, entries.size() - 1).reversed().stream()
                 .map(RunEntry::event)
-                .takeWhile(event -> !(event instanceof RunEvent.NotDone
-                        || event instanceof RunEvent.Deferred
-                        || event instanceof RunEvent.Failed
-                        || event instanceof RunEvent.Verified
-                        || event instanceof RunEvent.AbortAsked))
-                .toList();
-        if (before.stream().anyMatch(RunEvent.Intended.class::isInstance)) {
+                .filter(event -> switch (event) {
+                    case RunEvent.Intended(var at) -> at.equals(mark);
+                    case RunEvent.NotDone(var at, _) -> at.equals(mark);
+                    case RunEvent.Deferred(var at, _, _) -> at.equals(mark);
+                    case RunEvent.Failed(var at, _, _) -> at.equals(mark);
+                    default -> event instanceof RunEvent.AbortAsked;
+                })
+                .findFirst();
+        if (last.filter(RunEvent.Intended.class::isInstance).isPresent()) {
             throw new InvariantViolation(mark + " was intended again without a word about what came of it");
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
@@ -75,8 +76,11 @@ public final class PermitAudit {
                 case RunEvent.Intended(var mark)
                 when mark.isUndo() ->
                     plan.step(mark.step()).undo() instanceof Undo.By undo ? undo.actions() : List.of();
+                // Steps that begin together are intended one after the other, from the one at the run's mark on.
                 case RunEvent.Intended(var mark) ->
-                    List.of(plan.step(mark.step()).action());
+                    plan.steps().subList(progress.mark().step() - 1, mark.step()).stream()
+                            .map(Step::action)
+                            .toList();
                 case RunEvent.Repeated(_, var step) ->
                     List.of(plan.step(step).action());
                 case RunEvent.Advanced(var mark, _) ->

@@ -74,6 +74,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// The hosts whose client port the bot cannot reach. Their members go on as before.
     public final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
+    /// The hosts that refuse their next action.
+    public final Set<String> refusesOnce = ConcurrentHashMap.newKeySet();
+
     /// What the data of an undone lone start holds, if the test needs more than the simulation keeps.
     public volatile Optional<DatabaseEnd> setAside = Optional.empty();
 
@@ -215,6 +218,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public CallOutcome execute(Action.OnHost action, Duration deadline) {
         beforeAct(action.getClass().getSimpleName());
+        if (refusesOnce.remove(action.host().value())) {
+            return new CallOutcome.Refused("systemd cannot be reloaded.");
+        }
         if (action instanceof Action.Start start) {
             database.ifPresent(large -> large.startsOn(start.host()));
         }

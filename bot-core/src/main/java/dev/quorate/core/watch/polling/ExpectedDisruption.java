@@ -32,7 +32,8 @@ public record ExpectedDisruption(
 
     public static ExpectedDisruption of(RunProgress run, boolean isExecuting) {
         var begun = run.plan().steps().stream()
-                .limit(Math.min(run.begun(), run.mark().step()))
+                .limit(Math.min(
+                        run.begun(), run.mark().step() + run.concurrentSteps().size()))
                 .toList();
         return new ExpectedDisruption(
                 isExecuting,
