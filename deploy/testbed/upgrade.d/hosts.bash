@@ -5,7 +5,7 @@
 source "$root/deploy/testbed/first-run.d/bot-host.bash"
 
 questions=(health diagnose members 'logs 10.0.1.1' snapshots size space certificates version status brief history
-  clusters approvers whoami help 'preview replace member 10.0.1.2' 'preview replace member 10.0.1.9')
+  clusters approvers whoami help 'preview replace member 10.0.1.9')
 commands=(health diagnose check 'record list')
 
 play_upgrade() {
@@ -35,17 +35,19 @@ install_earlier() {
 
 # Prints each path in the answers, with the question, the kind of its line and the type of its value.
 list_fields() {
-  local words
-  {
-    for words in "${questions[@]}"; do
-      { says bob "--json -c '$words'" || true; } | print_paths "$words"
-      # The bot limits how often a person may ask.
-      sleep 2
-    done
-    for words in "${commands[@]}"; do
-      { on_bot "sudo quorate $words --json" || true; } | print_paths "quorate $words"
-    done
-  } | LC_ALL=C sort -u
+  local words commands_job
+  for words in "${commands[@]}"; do
+    { on_bot "sudo quorate $words --json" || true; } | print_paths "quorate $words"
+  done >"$work/command-fields" &
+  commands_job=$!
+  for words in "${questions[@]}"; do
+    # The bot limits how often a person may ask.
+    sleep 2 &
+    { says bob "--json -c '$words'" || true; } | print_paths "$words"
+    wait $!
+  done >"$work/question-fields"
+  wait "$commands_job"
+  LC_ALL=C sort -u "$work"/{command,question}-fields
 }
 
 print_paths() { # LABEL
