@@ -121,6 +121,27 @@ class ScriptedNightsTest {
         endsWell(night, stage, "etcd started there with an empty data directory");
     }
 
+    @Test
+    void a_snapshot_has_more_of_the_lost_data_than_the_old_disk_of_a_member() {
+        var playbook = Kind.PLAYBOOK.on(0);
+        endsWell(
+                new Night(
+                        69504,
+                        new Cluster(3, "3.5.36", false, false, true),
+                        Optional.empty(),
+                        new Task(Operation.RESTORE, 1),
+                        List.of(
+                                during(51, Kind.REBOOT.on(2)),
+                                during(52, Kind.STALE_DISK.on(3)),
+                                after(Kind.STALE_DISK.on(2)),
+                                new TimedFault(Moment.BEFORE, 0, playbook),
+                                after(playbook)),
+                        Optional.empty(),
+                        "abort",
+                        true),
+                "I can restore newer data than 10.0.1.2 has.");
+    }
+
     private static void endsWell(Night night, String words) {
         endsWell(night, new MemoryStage(night), words);
     }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -116,16 +117,17 @@ public final class DataLossDetector implements Detector {
                 : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
                                 + ", and do not replace or remove any member.")
                         .keepingStopped(List.of(host))
-                        .curedBy(adviseRecovery(host, copies.seen()));
+                        .curedBy(adviseRecovery(host, copies));
     }
 
-    private static List<Cure> adviseRecovery(Address host, ClusterState seen) {
+    private static List<Cure> adviseRecovery(Address host, Copies copies) {
+        var seen = copies.seen();
         if (seen.pod(host).isPresent() && SplitBrain.detect(seen).isPresent()) {
             // A second survivor may serve, and have more. The finding on the sides asks which one to keep.
             return List.of();
         }
-        var move = ObservedPod.at(host, seen)
-                .map(pod -> adviseMoveIfUnfit(pod.host()))
+        var move = ObservedHost.at(host, seen)
+                .map(found -> adviseMoveIfUnfit(found, Copy.of(copies.cluster(), seen)))
                 .orElse(List.of());
         if (!move.isEmpty()) {
             return Stream.concat(
@@ -140,15 +142,17 @@ public final class DataLossDetector implements Detector {
                         "Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
     }
 
-    /// No plan takes another source while this data is in place.
-    private static List<Cure> adviseMoveIfUnfit(ObservedHost host) {
+    /// No plan takes another source while this data is in place. A snapshot of what is `served` is no such source,
+    /// however high its revision is.
+    private static List<Cure> adviseMoveIfUnfit(ObservedHost host, Copy served) {
         var at = host.address();
-        if (DamagedDataCause.barsRecovery(host)) {
+        if (host.view().pod().isPresent() && DamagedDataCause.barsRecovery(host)) {
             return DataMove.advise(
                     "etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
         }
         return new RebuildSource(host.seen())
                 .findBetterRestore(Optional.of(at))
+                .filter(reach -> reach.toCopy(host.seen().lineage()).isAheadOf(served))
                 .map(_ -> DataMove.advise("I can restore newer data than " + at + " has.", at, host.seen(), "older"))
                 .orElse(List.of());
     }
