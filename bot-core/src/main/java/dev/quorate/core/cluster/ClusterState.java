@@ -219,7 +219,8 @@ public record ClusterState(
         return TrustedMemberList.of(this).members();
     }
 
-    /// Returns the hosts of the voters. If no list is known, the endpoints stand for them.
+    /// Returns the hosts of the voters. If no list is known, the endpoints stand for them, except those that answer as
+    /// learners.
     public List<Address> voterHosts() {
         var hosts = endpoints.stream().map(view -> view.endpoint().address()).toList();
         var voters = lastMemberList().stream()
@@ -229,7 +230,15 @@ public record ClusterState(
                         .findFirst()
                         .orElseGet(member::address))
                 .toList();
-        return voters.isEmpty() ? hosts : voters;
+        if (!voters.isEmpty()) {
+            return voters;
+        }
+        var possible = hosts.stream()
+                .filter(host -> findAnswerAt(host)
+                        .filter(view -> view.status().learner())
+                        .isEmpty())
+                .toList();
+        return possible.isEmpty() ? hosts : possible;
     }
 
     /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
