@@ -176,12 +176,19 @@ public record KeptCopies(ClusterState seen) {
         return seen.aside().stream().filter(this::isOfThisHistory);
     }
 
+    /// A restore that never served has added nothing. But after a loss, what it has set aside may be the emptied
+    /// cluster's data.
+    private boolean hasNoDataOfItsOwn(Address host) {
+        return seen.host(host).flatMap(Lineage::logOn).isEmpty()
+                || (seen.holdsUnusedRestore(host)
+                        && seen.lineage().continuity().openBreak().isEmpty());
+    }
+
     /// A plan's suffixes sort by time.
     private boolean isOfThisHistory(AsideCopy aside) {
         var suffix = aside.suffix();
         return suffix.startsWith(PLAN_MARKER)
-                && (suffix.endsWith(COPY_SUFFIX)
-                        || seen.host(aside.host()).flatMap(Lineage::logOn).isEmpty())
+                && (suffix.endsWith(COPY_SUFFIX) || hasNoDataOfItsOwn(aside.host()))
                 && seen.lineage().setAside().keySet().stream()
                         .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
     }

@@ -90,7 +90,9 @@ record HaltHandler(
         var host = step.effects().host();
         var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() > 0;
-        var isOutOfReach = host.filter(at -> seen.facts(at).isEmpty()).isPresent();
+        // A pod whose helper has ended still answers, but its volume is out of reach.
+        var isOutOfReach = host.filter(at -> (seen.pod(at).isPresent() ? seen.data(at) : seen.facts(at)).isEmpty())
+                .isPresent();
         Predicate<Step> sharesHost =
                 skipped -> isOutOfReach && skipped.effects().host().equals(host);
         Predicate<Step> needsQuorum = skipped -> !canSpareMember

@@ -161,9 +161,12 @@ class PodStepsTest {
         "55000042, two pods serve the same revision, and one lacks the oldest keys",
         "55000261, the damaged survivor is no member of the empty cluster",
         "55000311, a compaction hides whether the cluster has the last write of a damaged pod",
+        "57000061, only a learner answers, and one of the two voters is empty",
         "57000070, a rollout is stuck while the node with the last writes is away",
+        "57000093, an abort cannot put back the data that a restore has moved aside",
         "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs",
-        "58000046, the database of the survivor is damaged after its backup"
+        "58000046, the database of the survivor is damaged after its backup",
+        "58000582, a reboot ends the helper that each undo of a restore needs"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

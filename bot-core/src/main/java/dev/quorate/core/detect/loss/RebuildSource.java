@@ -109,13 +109,23 @@ public record RebuildSource(ClusterState seen) {
                 && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
     }
 
-    /// Returns the best restore, if it has more than every host.
+    /// Returns the best restore, if it has more than every host. The revision of an aborted restore was raised, and
+    /// counts no writes.
     public Optional<RestoreReach> findBetterRestore(Optional<Address> survivor) {
-        return survivor.isEmpty()
+        return survivor.isEmpty() || holdsAbortedRestore(survivor.get())
                 ? RestoreChoice.of(seen).map(RestoreChoice::best)
                 : survivor.flatMap(host -> Copy.on(host, seen))
                         .flatMap(copy -> new KeptCopies(seen)
                                 .restoresAheadOf(copy).stream().findFirst());
+    }
+
+    private boolean holdsAbortedRestore(Address host) {
+        var lineage = seen.lineage();
+        return seen.holdsUnusedRestore(host)
+                && seen.wal(host)
+                        .filter(log ->
+                                lineage.knows(log.cluster()) && !lineage.had().contains(log.cluster()))
+                        .isPresent();
     }
 
     public BotCommand recoverCommand(Address survivor) {

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Code;
@@ -53,7 +54,11 @@ final class PodDataCause implements PodCause {
                 .isPresent();
         return detectFullVolume(pod)
                 .or(() -> hasKeys ? Optional.empty() : detectInLog(pod))
-                .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
+                .or(() -> Stream.of(
+                                new UnfinishedRestoreCause(),
+                                new WipedDataCause(),
+                                new ForeignDataCause(),
+                                new DamagedDataCause())
                         .flatMap(cause -> cause.detect(pod.host()).stream())
                         .findFirst());
     }
