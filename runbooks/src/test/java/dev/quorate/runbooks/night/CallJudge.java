@@ -27,6 +27,7 @@ final class CallJudge {
     private boolean isHealthy = true;
     private boolean isRebuilding;
     private boolean isAfterFault;
+    private boolean hadQuorumAtFault;
     private boolean isDisturbed;
 
     private final class Harm {
@@ -62,6 +63,8 @@ final class CallJudge {
     /// The cards of a recovery and a restore announce an outage and a loss. [Judge] checks which writes that covers.
     void noteRebuilding(boolean isAtWork) {
         isRebuilding = isAtWork;
+        // A fault without a quorum may only have started the restored members early.
+        isAfterFault &= hadQuorumAtFault;
     }
 
     /// A playbook may start the members of a paused restore. Until that run ends, its card explains what they lack.
@@ -71,7 +74,8 @@ final class CallJudge {
 
     /// Until the bot acts again, no card explains what changes.
     void noteFault() {
-        isAfterFault = hasQuorum;
+        isAfterFault = true;
+        hadQuorumAtFault = hasQuorum;
         isDisturbed = true;
     }
 
@@ -83,7 +87,7 @@ final class CallJudge {
     void see(Optional<Writes> lacking, boolean isWhole) {
         hasQuorum = lacking.isPresent();
         lacking.ifPresent(now -> {
-            if (isAnnounced()) {
+            if (isRebuilding && !isAfterFault) {
                 givenUp = givenUp.plus(now);
             }
             if (!now.minus(givenUp).minus(missing).isEmpty()) {
@@ -94,8 +98,8 @@ final class CallJudge {
         isHealthy = isWhole && missing.isEmpty();
     }
 
-    private boolean isAnnounced() {
-        return isRebuilding && !isAfterFault;
+    private boolean isOutageAnnounced() {
+        return isRebuilding && !(isAfterFault && hadQuorumAtFault);
     }
 
     void pass(Duration time) {
@@ -103,7 +107,7 @@ final class CallJudge {
         if (served.compareTo(RESPITE) >= 0) {
             outage.reset();
         }
-        if (!hasQuorum && !isAnnounced()) {
+        if (!hasQuorum && !isOutageAnnounced()) {
             outage.lasts(time);
         }
         if (hasQuorum && !missing.minus(atStake).isEmpty()) {

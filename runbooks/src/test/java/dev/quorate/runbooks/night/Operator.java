@@ -20,6 +20,7 @@ public final class Operator {
     private static final int MOST_ANSWERS = 20;
     private static final Pattern ORDER = Pattern.compile("(abort|retry|resume) .*");
 
+    private static final Pattern CLOSING_EVENTS = Pattern.compile("\n\nRecent events.*(\n.+)*\\z");
     private static final Pattern SERVES = Pattern.compile("\\S+ is (healthy|up|degraded)");
     private static final Pattern LOSS = Pattern.compile("The cluster has (lost data|a new id)");
 
@@ -206,9 +207,10 @@ public final class Operator {
                 && command.startsWith("restore cluster");
     }
 
-    /// The next step is the last paragraph.
+    /// The next step is the last paragraph. Only the cure of a note stands before the recent events.
     private List<Instruction> diagnose() {
         return ask("diagnose")
+                .map(text -> CLOSING_EVENTS.matcher(text).replaceFirst(""))
                 .map(text -> instructionsIn(text.substring(text.lastIndexOf("\n\n") + 1)))
                 .orElse(List.of());
     }
