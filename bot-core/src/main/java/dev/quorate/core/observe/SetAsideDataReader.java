@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.port.HostReader;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
@@ -19,13 +21,16 @@ import java.util.stream.Stream;
 record SetAsideDataReader(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
+    /// The names of data that an undo or the advice has moved out of the way of other data.
+    private static final Pattern DISCARDED = Pattern.compile("/member\\.(restored-|older)[^/]*$");
+
     /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
     ClusterState addSetAsideCopies(ClusterState seen) throws InterruptedException {
         var isNeeded = seen.health() instanceof ClusterHealth.Clear health
                 ? new Copies(seen, health).lost().isPresent()
                 : seen.health() instanceof ClusterHealth.NoQuorum;
         return isNeeded
-                ? seen.beside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen.aside())).stream()
+                ? seen.beside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen)).stream()
                         .flatMap(List::stream)
                         .toList())
                 : seen;
@@ -33,25 +38,34 @@ record SetAsideDataReader(HostReader hosts) {
 
     ClusterState addSetAsideCopy(Address host, String path, ClusterState seen) {
 
-        return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path).stream())
+        return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path, seen).stream())
                 .toList());
     }
 
-    private List<AsideCopy> readCopies(HostView host, List<AsideCopy> known) {
+    private List<AsideCopy> readCopies(HostView host, ClusterState seen) {
         var copies = new ArrayList<AsideCopy>();
         for (var path : KeptCopies.pathsOn(host)) {
-            known.stream()
+            seen.aside().stream()
                     .filter(copy ->
                             copy.host().equals(host.address()) && copy.path().equals(path))
                     .findFirst()
-                    .or(() -> readCopy(host.address(), path))
+                    .or(() -> readCopy(host.address(), path, seen))
                     .ifPresent(copies::add);
         }
         return copies;
     }
 
-    private Optional<AsideCopy> readCopy(Address host, String path) {
+    private Optional<AsideCopy> readCopy(Address host, String path, ClusterState seen) {
         return hosts.readSetAsideDatabase(host, path, DEADLINE)
+                .filter(stored -> !isDiscardedRestore(path, stored, seen))
                 .map(stored -> new AsideCopy(host, path, stored.revision()));
+    }
+
+    /// Its revision was raised, so it would outrank the copies that have more writes. A restore gives its database
+    /// one entry for each member, and any write adds another.
+    private static boolean isDiscardedRestore(String path, DatabaseEnd stored, ClusterState seen) {
+        return DISCARDED.matcher(path).find()
+                && stored.index() > 0
+                && stored.index() <= seen.endpoints().size();
     }
 }

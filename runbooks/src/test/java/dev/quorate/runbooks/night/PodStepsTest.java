@@ -123,6 +123,19 @@ class PodStepsTest {
         assertThat(verdict.toString()).contains("Make it a member again").doesNotContain("Prepare other hosts");
     }
 
+    @Test
+    void the_old_data_outranks_a_restore_that_an_abort_could_not_undo() {
+        var night = PodNights.draw(PodNights.FIRST_SEED + 57_000_093);
+        try (var stage = new PodStage(night)) {
+            var verdict = Operator.play(night, stage);
+
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.toString())
+                    .contains("that restore was not finished", "move the backup into place")
+                    .doesNotContain("To use that copy instead");
+        }
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "22, a paused rollout leaves the pod with another template",
@@ -163,7 +176,6 @@ class PodStepsTest {
         "55000311, a compaction hides whether the cluster has the last write of a damaged pod",
         "57000061, only a learner answers, and one of the two voters is empty",
         "57000070, a rollout is stuck while the node with the last writes is away",
-        "57000093, an abort cannot put back the data that a restore has moved aside",
         "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs",
         "58000046, the database of the survivor is damaged after its backup",
         "58000582, a reboot ends the helper that each undo of a restore needs"
