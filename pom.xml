@@ -38,8 +38,8 @@
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
     <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
 
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
     <lint.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</lint.main>
     <!-- Tests pass null on purpose and are named in sentences_with_underscores. -->

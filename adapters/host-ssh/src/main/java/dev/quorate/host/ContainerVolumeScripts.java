@@ -18,6 +18,7 @@ import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
+import dev.quorate.host.wal.WalCache;
 import dev.quorate.host.wal.WalReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,7 +114,7 @@ public record ContainerVolumeScripts(Redactor redaction, String walDirectory) im
 
     @Override
     public CallOutcome change(ContainerShell shell, Action.OnHost action, Duration deadline) {
-        return new HostActionRunner(redaction, walDirectory, true)
+        return new HostActionRunner(redaction, walDirectory, true, new WalCache())
                 .run(action, Optional.empty(), new ContainerScriptRunner(shell), Deadline.after(deadline))
                 .outcome();
     }

@@ -15,6 +15,7 @@ import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
+import dev.quorate.host.wal.WalCache;
 import dev.quorate.host.wal.WalHeader;
 import dev.quorate.host.wal.WalReader;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ import java.util.Optional;
 
 /// Runs actions on a host or on the volume of a pod: picks the script and its arguments, and interprets the result.
 /// `walDirectory` is empty if the log is in the data directory.
-public record HostActionRunner(Redactor redaction, String walDirectory, boolean isInPod) {
+public record HostActionRunner(Redactor redaction, String walDirectory, boolean isInPod, WalCache walCache) {
     /// What each of our scripts prints first.
     private static final String START_MARKER = "begun\n";
 
@@ -34,8 +35,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
 
     private static final int EXIT_HALF_DONE = 4;
 
-    public HostActionRunner(Redactor redaction, String walDirectory) {
-        this(redaction, walDirectory, false);
+    public HostActionRunner(Redactor redaction, String walDirectory, WalCache walCache) {
+        this(redaction, walDirectory, false, walCache);
     }
 
     /// Runs the action, and then the observation in the same SSH command.
@@ -45,7 +46,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
             return withoutObservation(refuseToSend(action, fault.get()));
         }
         var alone = action.as(Action.CommitLog.class)
-                .map(commit -> new WalReader(redaction, connection, commit.dataDirectory(), walDirectory, deadline)
+                .map(commit -> new WalReader(
+                                redaction, connection, commit.dataDirectory(), walDirectory, deadline, walCache)
                         .prepareCommit(commit.host())
                         .map(tail -> tail.buildCommitCommand(commit.dataDirectory())))
                 .orElseGet(() -> Optional.of(buildCommand(action)));

@@ -26,6 +26,7 @@ import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.SshConnection;
 import dev.quorate.host.ssh.SshConnectionFactory;
 import dev.quorate.host.ssh.SshSettings;
+import dev.quorate.host.wal.WalCache;
 import dev.quorate.host.wal.WalReader;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     /// The configured name to dial for a host that goes by another.
     private final Map<Address, Address> configuredNames = new ConcurrentHashMap<>();
 
+    private final Map<Address, WalCache> walCaches = new ConcurrentHashMap<>();
     private final SshSettings settings;
     private final Map<Address, Integer> clientPorts;
 
@@ -107,7 +109,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public CallOutcome execute(Action.OnHost action, Duration deadline) {
-        return new HostActionRunner(redaction, observer.walDirectory(action.host()))
+        return new HostActionRunner(redaction, observer.walDirectory(action.host()), walCacheOf(action.host()))
                 .run(action, Optional.empty(), connectionFor(action), Deadline.after(deadline))
                 .outcome();
     }
@@ -134,7 +136,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var result = new HostActionRunner(redaction, focus.walDirectory())
+        var result = new HostActionRunner(redaction, focus.walDirectory(), walCacheOf(action.host()))
                 .run(action, observer.buildBriefCommand(focus), connectionFor(action), Deadline.after(deadline));
         return result.outcome() instanceof CallOutcome.Done
                 ? new ActionResult(
@@ -174,7 +176,16 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     private WalReader walReader(Address host, String dataDirectory, Duration deadline) {
         return new WalReader(
-                redaction, connectionFor(host), dataDirectory, observer.walDirectory(host), Deadline.after(deadline));
+                redaction,
+                connectionFor(host),
+                dataDirectory,
+                observer.walDirectory(host),
+                Deadline.after(deadline),
+                walCacheOf(host));
+    }
+
+    private WalCache walCacheOf(Address host) {
+        return walCaches.computeIfAbsent(host, _ -> new WalCache());
     }
 
     private SshConnection connectionFor(Action.OnHost action) {

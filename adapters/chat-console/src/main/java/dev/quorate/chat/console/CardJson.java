@@ -21,9 +21,12 @@ import java.util.stream.IntStream;
 
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
 record CardJson(Card card, Digest digest, NoticeJson line) {
-    /// Hashes the plan once, since every event of a run updates its card.
     CardJson(Card card, NoticeJson line) {
         this(card, card.plan().digest(), line);
+    }
+
+    ObjectNode toJson(boolean isFirst) {
+        return isFirst ? toPlanJson() : toUpdateJson();
     }
 
     ObjectNode toPlanJson() {

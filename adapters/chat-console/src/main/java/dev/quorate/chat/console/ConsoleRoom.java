@@ -66,8 +66,13 @@ final class ConsoleRoom {
     synchronized void postNotice(Place place, Notice notice, MemberNames names, Instant at) {
         var json = new NoticeJson(at, place, page);
         if (notice instanceof Notice.CardShown(var card)) {
-            json.render(notice, markShown(card.run())).forEach(this::broadcast);
-            trackOpenCard(card, new CardJson(card, json));
+            // Each event of a run updates its card, and hashing a long plan every time would slow the run.
+            var known = open.get(card.run());
+            var shown = known == null
+                    ? new CardJson(card, json)
+                    : new CardJson(card, known.card().digest(), json);
+            broadcast(shown.toJson(markShown(card.run())));
+            trackOpenCard(card, shown);
         } else if (notice instanceof Notice.Incident incident) {
             json.render(notice, markShown(incident), names).forEach(this::broadcast);
         } else {

@@ -27,10 +27,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     /// `first`: the card of this run, or a finding of this incident, was not shown in this room before.
     public List<ObjectNode> render(Notice notice, boolean first) {
         return switch (notice) {
-            case Notice.CardShown(var card) -> {
-                var json = new CardJson(card, this);
-                yield List.of(first ? json.toPlanJson() : json.toUpdateJson());
-            }
+            case Notice.CardShown(var card) -> List.of(new CardJson(card, this).toJson(first));
             case Notice.PlanPreviewed preview ->
                 List.of(new CardJson(preview.card(), this).toPreviewJson(preview.text()));
             case Notice.HostLines lines -> journalJson(lines);

@@ -17,6 +17,8 @@ import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,11 +32,21 @@ import org.slf4j.LoggerFactory;
 /// - `directory`: the data directory
 /// - `walDirectory`: empty if the log is in the data directory
 public record WalReader(
-        Redactor redaction, ScriptRunner connection, String directory, String walDirectory, Deadline deadline) {
+        Redactor redaction,
+        ScriptRunner connection,
+        String directory,
+        String walDirectory,
+        Deadline deadline,
+        WalCache cache) {
     private static final Logger LOG = LoggerFactory.getLogger(WalReader.class);
 
     /// As a number of files: all that the next start would read.
     private static final int ALL_SINCE_SNAPSHOT = 0;
+
+    public WalReader(
+            Redactor redaction, ScriptRunner connection, String directory, String walDirectory, Deadline deadline) {
+        this(redaction, connection, directory, walDirectory, deadline, new WalCache());
+    }
 
     /// Whether a process may be writing the log.
     public enum WriterState {
@@ -44,7 +56,7 @@ public record WalReader(
 
     private sealed interface ReadAttempt {}
 
-    private record Finished(WalResult answer, Optional<WalCommitBuilder> tail) implements ReadAttempt {
+    record Finished(WalResult answer, Optional<WalCommitBuilder> tail) implements ReadAttempt {
         Finished(WalResult answer) {
             this(answer, Optional.empty());
         }
@@ -114,21 +126,37 @@ public record WalReader(
 
     private ReadAttempt readLastFiles(int count, WriterState writer, Address host) {
         var stream = new WalStreamReader();
-        return switch (runScript(stream, Integer.toString(count), writer.name().toLowerCase(Locale.ROOT))) {
+        var kept = cache.find();
+        var arguments =
+                new ArrayList<>(List.of(Integer.toString(count), writer.name().toLowerCase(Locale.ROOT)));
+        kept.ifPresent(entry -> arguments.addAll(List.of("", entry.stamp())));
+        return switch (runScript(stream, arguments.toArray(String[]::new))) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
                 notRead(host + ": " + why
                         + (obstacle == Obstacle.TIMEOUT ? "" : " while I was reading the write-ahead log")
                         + ". I changed nothing there, so it is safe to ask again.");
-            case ScriptOutcome.Exited exited ->
-                count != ALL_SINCE_SNAPSHOT
-                                && stream.needsEarlierFiles()
-                                && readLastFiles(ALL_SINCE_SNAPSHOT, writer, host) instanceof Finished whole
+            case ScriptOutcome.Exited _
+            when kept.isPresent() && stream.stamp().equals(kept.map(WalCache.Entry::stamp)) ->
+                kept.get().reading();
+            case ScriptOutcome.Exited exited
+            when count != ALL_SINCE_SNAPSHOT && stream.needsEarlierFiles() ->
+                readLastFiles(ALL_SINCE_SNAPSHOT, writer, host) instanceof Finished whole
                                 && whole.answer() instanceof Read
                         ? whole
                         : interpretExit(stream, exited, host);
+            case ScriptOutcome.Exited exited -> keepIfWhole(stream, interpretExit(stream, exited, host));
         };
+    }
+
+    private ReadAttempt keepIfWhole(WalStreamReader stream, ReadAttempt attempt) {
+        if (attempt instanceof Finished finished
+                && finished.answer() instanceof Read(_, var database)
+                && database.isPresent()) {
+            stream.stamp().ifPresent(stamp -> cache.keep(stamp, finished));
+        }
+        return attempt;
     }
 
     private ScriptOutcome runScript(WalStreamReader stream, String... arguments) {

@@ -38,6 +38,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     private final WalGapFinder gapFinder = new WalGapFinder();
     private final WalMemberCollector members = new WalMemberCollector();
     private long trailingZeros;
+    private Optional<String> stamp = Optional.empty();
 
     public WalStreamReader() {
         this(CommittedEntryFinder.forWrites());
@@ -81,6 +82,11 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     /// Returns the script's input.
     ScriptRequests requests() {
         return requests;
+    }
+
+    /// Returns what identifies the state of the files, if the host can tell.
+    Optional<String> stamp() {
+        return stamp;
     }
 
     /// Whether the script ran at all.
@@ -138,6 +144,8 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
         members.acceptLine(line);
         if (line.startsWith("file ")) {
             WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
+        } else if (line.matches("stamp [0-9a-f]{64}")) {
+            stamp = Optional.of(line.substring("stamp ".length()));
         } else if (line.matches("zeros \\d{1,18}")) {
             trailingZeros = Long.parseLong(line.substring("zeros ".length()));
         }

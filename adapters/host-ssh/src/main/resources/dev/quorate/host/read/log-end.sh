@@ -5,11 +5,12 @@
 # the files as one gzip stream. With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
 # With `replayed` as INDEX or 0 as COUNT, it sends those that the next start reads: all since the newest snapshot.
+# For a stopped member on a host, a line `stamp HASH` follows `begun`. If that is the fifth argument, nothing else does.
 # Exit 3: no.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-directory=$1 count=$2 use=$3 index=${4:-}
+directory=$1 count=$2 use=$3 index=${4:-} known=${5:-}
 no() { echo "$1" >&2; exit 3; }
 echo begun
 
@@ -44,6 +45,16 @@ for log; do
     case $lock in *" $key "*) no "a process holds a lock on $log; stop it first" ;; esac
   done < /proc/locks
 done
+
+# Each write sets a file's change time, and no program can set it back. Whole seconds would be too coarse for that.
+if [ "$use" = stopped ] && [ -z "${QUORATE_IN_POD:-}" ] && read -r boot </proc/sys/kernel/random/boot_id &&
+  files=$(stat -L -c '%n %d %i %s %z' -- "${1%/*}"/*.wal "$directory"/member/snap/* 2>/dev/null); then
+  case $files in *.000000000*) ;; *)
+    stamp=$(printf %s "$boot $files" | sha256sum)
+    echo "stamp ${stamp%% *}"
+    [ "$stamp" != "$known  -" ] || exit 0 ;;
+  esac
+fi
 
 # The database may have gigabytes, and the caller needs a few pages. A line `OFFSET LENGTH` on stdin gives a line of base64.
 database=$directory/member/snap/db
