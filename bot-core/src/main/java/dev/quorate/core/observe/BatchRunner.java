@@ -58,7 +58,7 @@ public final class BatchRunner {
         return results;
     }
 
-    static <T> T await(Future<T> future) throws InterruptedException {
+    public static <T> T await(Future<T> future) throws InterruptedException {
         try {
             return future.get();
         } catch (ExecutionException e) {

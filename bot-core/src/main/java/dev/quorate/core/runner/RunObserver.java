@@ -71,6 +71,9 @@ final class RunObserver implements AutoCloseable {
     /// Whether the action started or stopped no process, so that the endpoints have nothing new to report.
     private boolean touchedOnlyFiles;
 
+    /// When the endpoints were last asked after an action. Concurrent steps share that query.
+    private Optional<Duration> askedAfterActionAt = Optional.empty();
+
     private record ViewAfterAction(HostView view, Duration at) {}
 
     /// The step that the observations are for.
@@ -284,10 +287,14 @@ final class RunObserver implements AutoCloseable {
 
     private ClusterState observeAfterAction(ViewAfterAction after, ClusterState known) throws InterruptedException {
         hostsRead.put(after.view().address(), after.at());
-        if (touchedOnlyFiles && isLatestFresh()) {
+        var wereAskedSince = askedAfterActionAt
+                .filter(asked -> asked.compareTo(after.at()) > 0)
+                .isPresent();
+        if ((touchedOnlyFiles || wereAskedSince) && isLatestFresh()) {
             return remember(known.with(after.view()), true);
         }
         latestBeganAt = after.at();
+        askedAfterActionAt = Optional.of(clock.elapsed());
         return remember(observer.observe(absent, new Purpose.AfterAction(known, plan.focus(), after.view())), true);
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.detect.start.StartGate;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
@@ -17,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Asks the gate about an action that may start etcd, on an observation that is taken for this purpose.
 ///
@@ -63,15 +66,26 @@ record StartGuard(
         if (!seen.unit(start.host()).stream().allMatch(action.effects()::startsEtcdOf)) {
             return Optional.empty();
         }
-        var read = withPast.apply(observer.withAllData(seen));
-        var copy = start.backup();
-        var verdict = StartGate.judge(
-                start, copy.isPresent() ? observer.withSetAsideCopy(start.host(), copy.get(), read) : read);
+        var verdict = StartGate.judge(start, readData(start, seen));
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
             case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isUndo() || !plan.finishesUpgrade());
             case StartVerdict.Unsafe _, StartVerdict.Unknown _ -> Optional.of(verdict);
         };
+    }
+
+    /// The backup is read at the same time as the members' data, because clients wait for this start.
+    private ClusterState readData(StartRequest start, ClusterState seen) throws InterruptedException {
+        var path = start.backup();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var backup = path.map(copy -> threads.submit(
+                    () -> observer.withSetAsideCopy(start.host(), copy, seen).aside()));
+            var read = withPast.apply(observer.withAllData(seen));
+            return backup.isEmpty()
+                    ? read
+                    : read.beside(Stream.concat(read.aside().stream(), BatchRunner.await(backup.get()).stream())
+                            .toList());
+        }
     }
 
     private StartRequest toStartRequest(Mark mark, Action action) {

@@ -12,18 +12,19 @@ load_state() { systemctl show --property=LoadState --value -- "$unit"; }
 stop() { systemctl stop --quiet --job-mode=ignore-requirements -- "$unit"; }
 echo begun
 
-[ "$(load_state)" != not-found ] || no "systemd knows no $unit on this host"
+shown=$(systemctl show --property=LoadState,ExecStart -- "$unit")
+case $shown in *LoadState=not-found*) no "systemd knows no $unit on this host" ;; esac
 before=/etc/systemd/system.control/$unit
 [ ! -e "$before" ] || no "$before takes precedence over a runtime mask, so I cannot mask the unit; move that file elsewhere, reload systemd and ask again"
 [ ! -s "$place/$unit" ] || no "$place/$unit already exists, and I did not create it"
 # A masked unit has no ExecStop=, and a container outlives its client. So such a unit is stopped before the mask, too.
 unchanged=3
-case $(systemctl show --property=ExecStart --value -- "$unit") in
+case $shown in
   *docker\ *run\ * | *podman\ *run\ *) unchanged=4; stop || exit 4 ;;
 esac
 made=
 [ -e "$place/$unit" ] || { mkdir -p -- "$place" && : >"$place/$unit" && made=yes; } || exit "$unchanged"
-if [ "$made$(load_state)" != masked ] && ! systemctl daemon-reload; then
+if [ "${made:-$(load_state)}" != masked ] && ! systemctl daemon-reload; then
   # As with less than 16 MB free in /run: the mask is there, and systemd does not know it.
   [ -z "$made" ] || rm -f -- "$place/$unit" || exit 4
   exit "$unchanged"
