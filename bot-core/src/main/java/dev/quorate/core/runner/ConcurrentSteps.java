@@ -51,8 +51,10 @@ final class ConcurrentSteps {
         return attempt.step().effects().host().orElseThrow();
     }
 
+    /// Any other action waits for its turn, also one that is added later.
     private static boolean masksOrDisables(Step step) {
-        return (step.action() instanceof Action.Fence || step.action() instanceof Action.Disable)
+        return (step.action().as(Action.Fence.class).isPresent()
+                        || step.action().as(Action.Disable.class).isPresent())
                 && step.risk() == Risk.DISASTER
                 && step.before() instanceof Check.Anything
                 && step.undo() instanceof Undo.By;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class SshConnection implements ScriptRunner, IdleConnections.Connection, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SshConnection.class);
 
-/// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
+    /// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
     private static final int MAX_CHANNELS = 8;
 
     /// A command starts within this time or never, because another bot acts ten seconds after our lease ends.
@@ -84,13 +84,13 @@ public final class SshConnection implements ScriptRunner, IdleConnections.Connec
         }
         var execution = new RemoteExecution(this, command, reader, sending);
         executions.add(execution);
-var start = System.nanoTime();
-try {
+        var start = System.nanoTime();
+        try {
             return blameJumpHost(execution.runUntil(deadline));
         } finally {
             var millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-LOG.debug("ran {} on {} in {} ms", command.script().title(), login.address(), millis);
-executions.remove(execution);
+            LOG.debug("ran {} on {} in {} ms", command.script().title(), login.address(), millis);
+            executions.remove(execution);
             dropRetired();
             releaseChannel();
         }

@@ -54,7 +54,7 @@ public record WalReader(
         ANY
     }
 
-    private sealed interface ReadAttempt {}
+    sealed interface ReadAttempt {}
 
     record Finished(WalResult answer, Optional<WalCommitBuilder> tail) implements ReadAttempt {
         Finished(WalResult answer) {
