@@ -10,14 +10,12 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.notice.SetAsideDataText;
-import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.PodDrift;
@@ -26,8 +24,6 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,15 +65,11 @@ public final class StepRunner implements AutoCloseable {
     private final StepDecider decider;
     private final StartGuard startGuard;
     private final ActionExecutor executor;
+    private final StepSender sender;
     private final JournalRecorder journal;
     private final RebootHandler rebootHandler;
     private final HaltHandler haltHandler;
     private final NotNowPauses notNowPauses;
-
-    /// The answers to steps that were sent before their turn. Without one, as after a crash, an observation decides.
-    private final Map<Mark, Answer> earlyAnswers = new HashMap<>();
-
-    private record Answer(Mark mark, ActionExecutor.Result result, Duration at) {}
 
     StepRunner(
             Permit permit,
@@ -103,6 +95,7 @@ public final class StepRunner implements AutoCloseable {
         this.decider = new StepDecider(run, preflight, notNowPauses);
         this.startGuard = new StartGuard(plan, observer, withPast, clock, run::isStopRequested);
         this.executor = new ActionExecutor(permit, ports, startGuard);
+        this.sender = new StepSender(run, executor);
         this.journal = new JournalRecorder(
                 id, cluster.hosts(), recorder, context.store().spool());
         this.haltHandler = haltHandler;
@@ -112,7 +105,7 @@ public final class StepRunner implements AutoCloseable {
     /// Begins a step that has not been attempted yet.
     StepOutcome begin(RunProgress progress, Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
-        earlyAnswers.clear();
+        sender.forgetEarlyAnswers();
         var seen = awaitNoDrift(progress, mark);
         return carryOut(attempt, decider.beforeAction(progress, attempt, seen));
     }
@@ -120,10 +113,10 @@ public final class StepRunner implements AutoCloseable {
     /// Finds out what happened to an intended action with an unknown outcome. Only reads.
     StepOutcome resolveUnknown(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
-        var early = earlyAnswers.remove(mark);
-        if (early != null) {
+        var early = sender.takeEarlyAnswer(mark);
+        if (early.isPresent()) {
             observer.beforeActions(attempt.actions());
-            return carryOut(attempt, judgeAnswer(attempt, early, List.of()));
+            return carryOut(attempt, judgeAnswer(attempt, early.get(), List.of()));
         }
         var wait = new UnknownOutcomeWait(run, attempt);
         var since = clock.elapsed();
@@ -219,54 +212,16 @@ public final class StepRunner implements AutoCloseable {
                 ? SetAsideDataText.describeDataExtent(
                         observer.withHostData(seen), aside.get().host())
                 : Optional.<String>empty();
-        var intended = recordIntentions(attempt, seen);
+        var intended = sender.recordIntentions(attempt, seen);
         if (intended.isEmpty()) {
             return new StepDecision.Yield();
         }
         observer.beforeActions(attempt.actions(seen));
-        var answers = sendAll(intended, seen);
-        answers.stream().skip(1).forEach(early -> earlyAnswers.put(early.mark(), early));
-        return judgeAnswer(attempt, answers.getFirst(), extent.stream().toList());
+        return judgeAnswer(
+                attempt, sender.sendIntended(intended, seen), extent.stream().toList());
     }
 
-    /// Returns the steps that were recorded before anybody said stop. A step that is tried again goes alone.
-    private List<StepAttempt> recordIntentions(StepAttempt first, ClusterState seen) {
-        var wanted = new ArrayList<>(List.of(first));
-        if (run.progress().begun() < first.mark().step()) {
-            ConcurrentSteps.after(first, seen).stream()
-                    .takeWhile(observer::isHostFresh)
-                    .forEach(wanted::add);
-        }
-        var intended = new ArrayList<StepAttempt>();
-        for (var attempt : wanted) {
-            if (!run.recorder().appendUnlessStopped(run.id(), new RunEvent.Intended(attempt.mark()))) {
-                break;
-            }
-            intended.add(attempt);
-        }
-        return intended;
-    }
-
-    /// In simulated time, threads would save nothing, and make the order a matter of chance.
-    private List<Answer> sendAll(List<StepAttempt> attempts, ClusterState seen) throws InterruptedException {
-        if (attempts.size() > 1 && clock.isRealTime()) {
-            return BatchRunner.mapAllInParallel(attempts, attempt -> send(attempt, seen));
-        }
-        var answers = new ArrayList<Answer>();
-        for (var attempt : attempts) {
-            answers.add(send(attempt, seen));
-        }
-        return answers;
-    }
-
-    private Answer send(StepAttempt attempt, ClusterState seen) throws InterruptedException {
-        var mark = attempt.mark();
-        var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
-        var result = executor.execute(mark, attempt.actions(seen), seen, deadline, transferListener(mark, seen));
-        return new Answer(mark, result, clock.elapsed());
-    }
-
-    private StepDecision judgeAnswer(StepAttempt attempt, Answer answer, List<String> notes)
+    private StepDecision judgeAnswer(StepAttempt attempt, StepSender.Answer answer, List<String> notes)
             throws InterruptedException {
         var mark = attempt.mark();
         return switch (answer.result()) {
@@ -286,7 +241,7 @@ public final class StepRunner implements AutoCloseable {
     }
 
     private StepOutcome redoAfterReboot(Mark mark) throws InterruptedException {
-        earlyAnswers.clear();
+        sender.forgetEarlyAnswers();
         journal.finishStep(mark);
         var progress = run.progress();
         return switch (rebootHandler.redoLostSteps(progress, run.absenceWait())) {
@@ -365,16 +320,6 @@ public final class StepRunner implements AutoCloseable {
                         .host()
                         .filter(host -> seen.facts(host).isEmpty())
                         .isPresent();
-    }
-
-    /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
-    private SnapshotReader.TransferListener transferListener(Mark mark, ClusterState seen) {
-        var report = new TransferProgress(clock);
-        var total = TransferProgress.databaseBytes(seen);
-        return bytes -> {
-            report.reportIfDue(bytes, total).ifPresent(how -> run.reportProgress(mark, how));
-            return !run.isStopRequested();
-        };
     }
 
     /// Prepares the first step after `resume` or `retry`.
