@@ -1,10 +1,21 @@
 package dev.quorate.core.cluster;
 
+import java.util.Optional;
+
 /// A `member` directory that was set aside or copied, and the revision of its database.
 ///
 /// - `revision`: 0 if it could not be read
 /// - `stranded`: it is the data of an undone lone start, and its newest write is not known to be anywhere else
-public record AsideCopy(Address host, String path, long revision, boolean stranded) {
+/// - `database`: what was read of it, which can tell on which side of a [HistoryBreak] it is
+public record AsideCopy(Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database) {
+    public AsideCopy(Address host, String path, DatabaseEnd database) {
+        this(host, path, database.revision(), false, Optional.of(database));
+    }
+
+    public AsideCopy(Address host, String path, long revision, boolean stranded) {
+        this(host, path, revision, stranded, Optional.empty());
+    }
+
     public AsideCopy(Address host, String path, long revision) {
         this(host, path, revision, false);
     }

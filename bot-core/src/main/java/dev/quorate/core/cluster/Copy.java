@@ -106,7 +106,8 @@ public record Copy(
     }
 
     public static Copy of(AsideCopy aside, Lineage lineage) {
-        return atRevision(lineage.clusterSetAsideIn(aside.path()), aside.revision(), lineage);
+        return atRevision(lineage.clusterSetAsideIn(aside.path()), aside.revision(), lineage)
+                .placed(open -> aside.database().map(open::locate).orElse(Timeline.UNKNOWN));
     }
 
     public static Copy of(Sighting sighting, Lineage lineage) {

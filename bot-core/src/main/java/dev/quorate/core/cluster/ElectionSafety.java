@@ -86,12 +86,13 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         return own.flatMap(this::checkDiskRollback);
     }
 
-    /// The disk may have been emptied or rolled back since the plan copied it.
+    /// The disk may have been emptied or rolled back since the plan copied it. Only the numbers count, because less is
+    /// known of the backup, and the same data could be placed on the other side of a break.
     private Optional<StartVerdict> checkDiskRollback(Copy own) {
         return seen.aside().stream()
                 .filter(copy ->
                         copy.host().equals(start.host()) && start.backup().equals(Optional.of(copy.path())))
-                .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(own))
+                .filter(copy -> Copy.of(copy, seen.lineage()).in(own.timeline()).isAheadOf(own))
                 .findFirst()
                 .flatMap(copy -> refuseStart(
                         "The data on " + start.host() + " is older than it was: it now has " + own.words()

@@ -128,6 +128,20 @@ public record HistoryBreak(
         return locateEarlier(stored.revision());
     }
 
+    /// Places a database by its keys alone. One with writes of both sides stays unplaced.
+    Timeline locate(DatabaseEnd stored) {
+        if (stored.contradicts(lostCreations, List.of())) {
+            return Timeline.CURRENT;
+        }
+        if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
+            return beginsWithLostWrite(stored) ? Timeline.UNKNOWN : Timeline.CURRENT;
+        }
+        if (beginsWithLostWrite(stored) || endsWithOneOf(lostWrites, stored)) {
+            return Timeline.LOST;
+        }
+        return stored.shared() == Shared.NO ? locateEarlier(stored.revision()) : Timeline.UNKNOWN;
+    }
+
     /// Whether etcd has made this data anew since the lost history was last seen. Its first changes show that without a
     /// birth time, and also where a leader has overwritten older files.
     boolean isBornSince(HostView.DataDirectory data) {

@@ -151,7 +151,7 @@ public final class Observer {
             case Purpose.HostData(var seen, var host) ->
                 new StoredDataReader(cluster, clock).addStoredDataOf(host, seen);
             case Purpose.SetAsideData(var seen, var host, var path) ->
-                new SetAsideDataReader(cluster.hosts()).addSetAsideCopy(host, path, seen);
+                new SetAsideDataReader(cluster, clock).addSetAsideCopy(host, path, seen);
         };
         cluster.names().learnMemberNames(state);
         return state;
@@ -171,7 +171,7 @@ public final class Observer {
     private ClusterState addForAnswer(ClusterReader cluster, Set<Detail> details, ClusterState withPast)
             throws InterruptedException {
         var seen = details.contains(Detail.ALL_STORED_DATA)
-                ? new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(withPast)
+                ? new SetAsideDataReader(cluster, clock).addSetAsideCopies(withPast)
                 : withPast;
 
         if (details.contains(Detail.USAGE)) {
@@ -193,8 +193,7 @@ public final class Observer {
         return isSmall && seen.hashes().isEmpty() ? addHashesForPlan(cluster, runbook, read) : read;
     }
 
-    private static ClusterState addDataForPlan(
-            ClusterReader cluster, Runbook runbook, ClusterState seen, boolean mayReadUsage)
+    private ClusterState addDataForPlan(ClusterReader cluster, Runbook runbook, ClusterState seen, boolean mayReadUsage)
             throws InterruptedException {
         var databases = new DatabaseReader(cluster);
         var needsUsage = runbook.details().contains(Detail.USAGE);
@@ -207,7 +206,7 @@ public final class Observer {
         } else if (runbook.touchesMembers()) {
             read = databases.withQuotaMetrics(databases.withClusterVersion(seen));
         }
-        return new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(read);
+        return new SetAsideDataReader(cluster, clock).addSetAsideCopies(read);
     }
 
     /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy. Where
@@ -252,7 +251,7 @@ public final class Observer {
         }
         var read = addDetails(cluster, details, seen, Optional.of(checks));
         return checks.step().after() instanceof VolumeCheck.NothingNewer
-                ? new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(read)
+                ? new SetAsideDataReader(cluster, clock).addSetAsideCopies(read)
                 : read;
     }
 

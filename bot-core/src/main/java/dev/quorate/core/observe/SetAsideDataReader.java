@@ -8,7 +8,8 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.port.HostReader;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
 /// and clients may have seen them.
-record SetAsideDataReader(HostReader hosts) {
+record SetAsideDataReader(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /// The names of data that an undo or the advice has moved out of the way of other data.
@@ -56,16 +57,18 @@ record SetAsideDataReader(HostReader hosts) {
     }
 
     private Optional<AsideCopy> readCopy(Address host, String path, ClusterState seen) {
-        return hosts.readSetAsideDatabase(host, path, DEADLINE)
-                .filter(stored -> !isDiscardedRestore(path, stored, seen))
-                .map(stored -> new AsideCopy(host, path, stored.revision()));
+        return cluster.hosts()
+                .readSetAsideDatabase(host, path, DEADLINE)
+                .filter(stored -> !isDiscardedRestore(path, stored))
+                .map(stored -> new StoredDataReader(cluster, clock).compareWithCluster(stored, seen))
+                .map(stored -> new AsideCopy(host, path, stored));
     }
 
     /// Its revision was raised, so it would outrank the copies that have more writes. A restore gives its database
     /// one entry for each member, and any write adds another.
-    private static boolean isDiscardedRestore(String path, DatabaseEnd stored, ClusterState seen) {
+    private static boolean isDiscardedRestore(String path, DatabaseEnd stored) {
         return DISCARDED.matcher(path).find()
                 && stored.index() > 0
-                && stored.index() <= seen.endpoints().size();
+                && stored.index() <= stored.members().size();
     }
 }

@@ -155,7 +155,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
 
     /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
     /// The copy may have taken that from the cluster, on top of other data, so its oldest change must agree too.
-    private DatabaseEnd compareWithCluster(DatabaseEnd stored, ClusterState seen) {
+    DatabaseEnd compareWithCluster(DatabaseEnd stored, ClusterState seen) {
         return stored.newest()
                 .filter(newest ->
                         seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())

@@ -138,6 +138,7 @@ public sealed interface VolumeCheck extends Check {
                     .or(() -> new KeptCopies(seen)
                             .recoverableCopies()
                             .filter(aside -> aside.host().equals(host)
+                                    && Copy.of(aside, seen.lineage()).timeline() != Copy.Timeline.CURRENT
                                     && Copy.of(aside, seen.lineage()).isAheadOf(restored))
                             .map(aside -> "revision " + aside.revision() + " in " + aside.path())
                             .findFirst())

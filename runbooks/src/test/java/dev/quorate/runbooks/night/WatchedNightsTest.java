@@ -21,7 +21,8 @@ class WatchedNightsTest {
     void every_outage_is_called_and_nothing_else() {
         var events = new ArrayList<String>();
         for (var seed : List.of(
-                3L, 11L, 60L, 693L, 1022L, 1254L, 1359L, 1513L, 1691L, 7426L, 43774L, 58080L, 811152L, 953742L)) {
+                3L, 11L, 60L, 693L, 1022L, 1254L, 1359L, 1513L, 1691L, 7426L, 43659L, 43774L, 58080L, 811152L,
+                953742L)) {
             var night = Night.draw(seed);
             try (var stage = new WatchedStage(night)) {
                 var verdict = Operator.play(night, stage);

@@ -2,11 +2,14 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Lost data stays lost until somebody repairs it or accepts it, however much clients write.
@@ -23,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LostHistoryTest {
     private static final String LOST = "The cluster has lost data";
     private static final String HEALTHY = "prod is healthy";
+    private static final Address FIRST = new Address("10.0.1.1");
+    private static final String DATA = "/var/lib/etcd2";
 
     @AutoClose
     private final WatchingBot bot;
@@ -184,13 +190,18 @@ final class LostHistoryTest {
         assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
     }
 
-    @Test
-    void a_recovery_from_an_emptied_member_leaves_the_loss_open() throws InterruptedException {
+    @ParameterizedTest(name = "{0} writes, compacted: {1}")
+    @CsvSource({"10, false", "120, false", "120, true"})
+    void a_recovery_from_an_emptied_member_leaves_the_loss_open(int writes, boolean compacts)
+            throws InterruptedException {
         bot.runs("save snapshot");
         var good = "restore cluster from " + newestSnapshot();
         comeBackEmpty(1, 2, 3);
-        write(10);
+        write(writes);
         bot.seconds(20);
+        if (compacts) {
+            machines.compact();
+        }
         IntStream.of(2, 3).forEach(machines::emptyDisk);
 
         bot.runs("recover cluster from 10.0.1.1");
@@ -198,7 +209,40 @@ final class LostHistoryTest {
 
         assertThat(machines.hostsIfAllServe()).hasSize(3);
         assertThat(bot.message().text()).doesNotContain("Resolved");
-        assertThat(ask("diagnose")).contains("some of its data is missing", good);
+        assertThat(ask("diagnose"))
+                .contains("some of its data is missing", good)
+                .doesNotContain("move the backup into place");
+    }
+
+    @ParameterizedTest(name = "with a snapshot: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_backup_of_the_lost_data_is_advised_although_clients_have_passed_its_revision(boolean hasSnapshot)
+            throws InterruptedException {
+        if (hasSnapshot) {
+            bot.runs("save snapshot");
+        }
+        oldWrites.addAll(write(10));
+        bot.seconds(10);
+        var backup = "quorate-20261122T020000Z-copy";
+        bot.cluster().kill(1);
+        change(new Action.SetAside(FIRST, DATA, backup));
+        comeBackEmpty(2, 3);
+        bot.cluster().revive(1);
+        write(120);
+        bot.seconds(20);
+
+        assertThat(ask("diagnose"))
+                .containsSubsequence(LOST, backup, "move the backup into place", "recover cluster from 10.0.1.1");
+
+        bot.cluster().kill(1);
+        change(new Action.SetAside(FIRST, DATA, "older"));
+        change(new Action.PutBack(FIRST, DATA, backup));
+        bot.runs("recover cluster from 10.0.1.1");
+        assertOldWritesAreServed();
+    }
+
+    private void change(Action.OnHost action) {
+        assertThat(bot.cluster().execute(action, Duration.ZERO)).isInstanceOf(CallOutcome.Done.class);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostFocus;
@@ -21,6 +22,7 @@ public record SetAsideData(ClusterState seen) {
         var ahead = new KeptCopies(seen)
                 .recoverableCopies()
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
+                .filter(this::hasMoreThanIsServed)
                 .toList();
         for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
             var focus = DataMove.findFocus(aside.host(), seen);
@@ -34,6 +36,12 @@ public record SetAsideData(ClusterState seen) {
         return usual;
     }
 
+    /// Beside a quorum, a recovery from any other copy would be refused.
+    private boolean hasMoreThanIsServed(AsideCopy aside) {
+        return !(seen.health() instanceof ClusterHealth.Clear health)
+                || Copy.of(aside, seen.lineage()).isAheadOf(Copy.of(health, seen));
+    }
+
     private List<Cure> adviseRecovery(AsideCopy aside, HostFocus focus) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
@@ -44,7 +52,9 @@ public record SetAsideData(ClusterState seen) {
         }
         lines.add(focus.moveBackCommand(aside.suffix()));
         var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
-                + ", which is newer than any member or snapshot.";
+                + (Copy.of(aside, seen.lineage()).timeline() == Copy.Timeline.LOST
+                        ? ", which has more of the lost data than any member or snapshot."
+                        : ", which is newer than any member or snapshot.");
         var cures = new ArrayList<>(new StopAdvice(host, seen)
                 .before(why, "move the backup into place, but do not start etcd. This deletes nothing.", lines));
         if (seen.isRetired(host)) {
