@@ -327,6 +327,14 @@ public record ClusterState(
                         .isPresent();
     }
 
+    /// Whether a restore has replaced the data on this host, whether or not the restored cluster serves.
+    public boolean holdsDataFromBeforeRestore(Address host) {
+        return host(host)
+                .flatMap(Lineage::logOn)
+                .flatMap(own -> lineage.current().filter(now -> lineage.supersedes(now, own)))
+                .isPresent();
+    }
+
     /// Whether this host holds a restored snapshot that has never served, and so has no write of its own. The log of a
     /// running etcd may be unread, but a restore gives its database one entry for each member.
     public boolean holdsUnusedRestore(Address host) {

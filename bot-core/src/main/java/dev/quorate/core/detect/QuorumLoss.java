@@ -340,7 +340,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     ? ". Its data may be outdated, but I could read no newer copy. Writes that its data lacks"
                     : ", which has the newest intact data that I could read. Writes that never reached "
                             + survivor.get();
-            var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost.";
+            var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost."
+                    + (seen.holdsDataFromBeforeRestore(survivor.get())
+                            ? " That data is from before the last restore, so this undoes the restore."
+                            : "");
             var recovery = RebuildSource.offer(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(StopAdvice.stopsFirst(inTheWay), Stream.of(recovery))
                     .toList();

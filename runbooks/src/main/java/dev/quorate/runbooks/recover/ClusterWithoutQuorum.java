@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
@@ -201,7 +202,16 @@ public final class ClusterWithoutQuorum {
                 .flatMap(place -> SurvivingMember.findOn(place, seen, expected).stream())
                 .filter(one -> !seen.isRetired(one.address()) && !seen.holdsForeignRestore(one.address()))
                 .toList();
-        return Copy.furthestFirst(all, SurvivingMember::copy);
+        return Copy.furthestFirst(
+                all.stream().filter(one -> !isDamagedRival(one, all)).toList(), SurvivingMember::copy);
+    }
+
+    /// A damaged volume that is only supposed to have a later id must not rule out the data that was read. Nobody can
+    /// move its files aside before a run has given it a helper.
+    private boolean isDamagedRival(SurvivingMember one, List<SurvivingMember> all) {
+        return one.isUnread()
+                && all.stream().anyMatch(other -> other.isOutdatedBy(one, seen.lineage()))
+                && BlockingFindings.hasUnusableData(one.address(), seen);
     }
 
     /// The id under which the data that is sought was written; zero if the bot has never seen the cluster.

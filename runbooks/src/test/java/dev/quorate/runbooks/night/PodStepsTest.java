@@ -124,6 +124,18 @@ class PodStepsTest {
     }
 
     @Test
+    void the_old_data_is_offered_as_such_if_the_only_restored_volume_is_damaged() {
+        var night = PodNights.draw(PodNights.FIRST_SEED + 63_000_162);
+        try (var stage = new PodStage(night)) {
+            var verdict = Operator.play(night, stage);
+
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.toString())
+                    .containsSubsequence("this undoes the restore", "recover cluster from etcd-1");
+        }
+    }
+
+    @Test
     void the_old_data_outranks_a_restore_that_an_abort_could_not_undo() {
         var night = PodNights.draw(PodNights.FIRST_SEED + 57_000_093);
         try (var stage = new PodStage(night)) {

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -158,13 +157,9 @@ final class PodDataCause implements PodCause {
         var held = ObservedPod.all(pod.seen()).filter(ObservedPod::isHeld).toList();
         var unexplained =
                 held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
-        var lineage = pod.seen().lineage();
-        var isFromBeforeRestore = Lineage.logOn(pod.host().view())
-                .flatMap(own -> lineage.current().filter(now -> lineage.supersedes(now, own)))
-                .isPresent();
         return held.size() >= pod.set().replicas()
-                || isFromBeforeRestore
-                || lineage.continuity().openBreak().isPresent()
+                || pod.seen().holdsDataFromBeforeRestore(pod.host().address())
+                || pod.seen().lineage().continuity().openBreak().isPresent()
                 || 2 * unexplained > pod.set().replicas();
     }
 
