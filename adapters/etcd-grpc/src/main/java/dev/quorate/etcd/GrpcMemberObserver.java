@@ -30,7 +30,9 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 
 /// Observes one member: Status, a linearizable read, then the list and the alarms. It uses raw stubs, because jetcd's
@@ -54,6 +56,9 @@ final class GrpcMemberObserver {
     private final AnonymousStatusReader statusReader;
     private final ChannelPool pool = new ChannelPool();
     private volatile Runnable onDisconnect = () -> {};
+
+    /// The Raft index at which each member last let a read fail for want of a leader.
+    private final Map<Url, Long> leaderlessAt = new ConcurrentHashMap<>();
 
     GrpcMemberObserver(GrpcDialer dialer, AuthTokens authTokens, AnonymousStatusReader statusReader) {
         this.dialer = dialer;
@@ -140,7 +145,7 @@ final class GrpcMemberObserver {
                     () -> authTokens.authenticate(connection.channel(), endpoint, deadline, ANONYMOUS_TIME));
             var answer = requestStatus(authed, deadline);
             var status = toStatus(answer);
-            var reading = status.leader().isNobody() && !status.learner()
+            var reading = lacksLeader(status)
                     ? new NotCurrent(NO_LEADER, readLocalMembers(authed, deadline))
                     : readFromQuorum(authed, deadline, status, within, answer.getErrorsCount() > 0);
             if (reading instanceof Current) {
@@ -162,7 +167,12 @@ final class GrpcMemberObserver {
         try {
             var authed = authTokens.authenticate(channel, endpoint, deadline, ANONYMOUS_TIME);
             var status = readStatus(authed, deadline);
-            var reading = readFromQuorum(authed, deadline, status, within, true);
+            var reading = isStillLeaderless(endpoint, status)
+                    ? new NotCurrent(NO_LEADER, readLocalMembers(authed, deadline))
+                    : readFromQuorum(authed, deadline, status, within, true);
+            if (lacksLeader(status) && reading instanceof NotCurrent) {
+                leaderlessAt.put(endpoint, status.raftIndex());
+            }
             if (!deadline.isExpired()) {
                 lease.keep();
             }
@@ -172,6 +182,16 @@ final class GrpcMemberObserver {
         } finally {
             lease.close();
         }
+    }
+
+    /// An election is waited for only once, or each step of a recovery would wait for it twice. Any leader since
+    /// would have raised the index.
+    private boolean isStillLeaderless(Url endpoint, Status status) {
+        return lacksLeader(status) && leaderlessAt.getOrDefault(endpoint, -1L) == status.raftIndex();
+    }
+
+    private static boolean lacksLeader(Status status) {
+        return status.leader().isNobody() && !status.learner();
     }
 
     /// A member that cannot log us in is not down. Older releases tell their status to anybody, and so does every

@@ -100,12 +100,7 @@ final class GlanceTest {
     void a_member_without_a_leader_is_not_waited_for() {
         start(2);
         awaitRead(member);
-        cluster.killMember(1);
-        Await.value(
-                "it has no leader",
-                () -> Optional.of(LongDeadlines.except(() -> etcd.poll(member, SHORT)))
-                        .filter(view -> view instanceof EndpointView.Answered answered
-                                && answered.status().leader().isNobody()));
+        loseLeader();
 
         var view = (EndpointView.Answered) etcd.poll(member, Await.DEADLINE);
         // A read that was waited for would give its timeout as the reason.
@@ -113,6 +108,42 @@ final class GlanceTest {
                 .isInstanceOfSatisfying(
                         EndpointView.NotCurrent.class,
                         reading -> assertThat(reading.why()).isEqualTo("it has no leader"));
+    }
+
+    @Test
+    void a_full_observation_waits_for_an_election_once_in_each_outage() {
+        start(2);
+        for (var outage = 0; outage < 2; outage++) {
+            awaitRead(member);
+            assertThat(etcd.observe(member, Await.DEADLINE))
+                    .isInstanceOfSatisfying(
+                            EndpointView.Answered.class,
+                            view -> assertThat(view.isServing()).isTrue());
+            loseLeader();
+
+            assertThat(observeFailedRead()).startsWith("it cannot read from a quorum");
+            assertThat(observeFailedRead()).isEqualTo("it has no leader");
+            cluster.startMember(1);
+        }
+    }
+
+    private String observeFailedRead() {
+        return Await.value(
+                "it answers",
+                () -> LongDeadlines.except(() -> etcd.observe(member, Duration.ofSeconds(2)))
+                                instanceof
+                                EndpointView.Answered(_, _, _, EndpointView.NotCurrent(var why, _))
+                        ? Optional.of(why)
+                        : Optional.empty());
+    }
+
+    private void loseLeader() {
+        cluster.killMember(1);
+        Await.value(
+                "it has no leader",
+                () -> Optional.of(LongDeadlines.except(() -> etcd.poll(member, SHORT)))
+                        .filter(view -> view instanceof EndpointView.Answered answered
+                                && answered.status().leader().isNobody()));
     }
 
     @Test
