@@ -184,8 +184,8 @@ final class GrpcMemberObserver {
         }
     }
 
-    /// An election is waited for only once, or each step of a recovery would wait for it twice. Any leader since
-    /// would have raised the index.
+    /// Only the first observation of an outage waits for an election, because each wait delays the recovery. Any
+    /// leader since then would have raised the index.
     private boolean isStillLeaderless(Url endpoint, Status status) {
         return lacksLeader(status) && leaderlessAt.getOrDefault(endpoint, -1L) == status.raftIndex();
     }

@@ -206,8 +206,8 @@ public final class ClusterWithoutQuorum {
                 all.stream().filter(one -> !isDamagedRival(one, all)).toList(), SurvivingMember::copy);
     }
 
-    /// A damaged volume that is only supposed to have a later id must not rule out the data that was read. Nobody can
-    /// move its files aside before a run has given it a helper.
+    /// An unread volume is assumed to have the current cluster id. If it is damaged, that must not rule out older data
+    /// that was read, because nobody can move its files aside before a run has given it a helper.
     private boolean isDamagedRival(SurvivingMember one, List<SurvivingMember> all) {
         return one.isUnread()
                 && all.stream().anyMatch(other -> other.isOutdatedBy(one, seen.lineage()))
