@@ -26,7 +26,8 @@ record RunTimeline(RunProgress progress, List<TimelinePoint> moments, List<Strin
         var moments = new ArrayList<TimelinePoint>();
         moments.add(new TimelinePoint(0, began, plan.fingerprint(), TimelinePoint.countQuorum(plan.fingerprint())));
         for (var entry : entries) {
-            if (entry.event() instanceof RunEvent.Verified(var mark, _, _, var seen, var quorum, _)) {
+            if (entry.event()
+                    instanceof RunEvent.Verified(var mark, _, _, var seen, var quorum, _, _)) {
                 moments.add(new TimelinePoint(mark.isUndo() ? -mark.step() : mark.step(), entry.at(), seen, quorum));
             }
         }

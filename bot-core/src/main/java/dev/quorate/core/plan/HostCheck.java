@@ -263,6 +263,7 @@ public sealed interface HostCheck extends Check {
                     Verdict.holds("no temporary settings are left on " + host
                             + ", so after a restart etcd will rejoin with its data in " + data.path());
                 case Verdict.Not not -> not;
+                case Verdict.Unchecked unchecked -> unchecked;
             };
         }
     }

@@ -185,7 +185,7 @@ final class Timeline {
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 add(at, Kind.RESPONSE, "The approval of " + person + " lapsed. " + Sentences.withFullStop(why));
             case RunEvent.Permitted _ -> add(at, Kind.REPAIR, "Plan " + id + " started.");
-            case RunEvent.Verified(var mark, _, _, _, _, var already) -> {
+            case RunEvent.Verified(var mark, _, _, _, _, var already, _) -> {
                 if (!mark.isUndo() && !already && run.plan().isIrreversible(mark.step())) {
                     var title =
                             Sentences.withFullStop(run.plan().step(mark.step()).title());

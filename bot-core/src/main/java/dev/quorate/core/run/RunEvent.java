@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,9 +73,26 @@ public sealed interface RunEvent {
     record NotDone(Mark mark, String proof) implements RunEvent {}
 
     /// The step is verified. `seen` is the state that the next step starts from; `already` when nothing had to
-    /// be done.
-    record Verified(Mark mark, String proof, Evidence evidence, Fingerprint seen, Quorum quorum, boolean already)
-            implements RunEvent {}
+    /// be done. `checks` is empty in records of versions that did not store it.
+    record Verified(
+            Mark mark,
+            String proof,
+            Evidence evidence,
+            Fingerprint seen,
+            Quorum quorum,
+            boolean already,
+            Optional<Checks> checks)
+            implements RunEvent {
+        public Verified(Mark mark, String proof, Evidence evidence, Fingerprint seen, Quorum quorum, boolean already) {
+            this(mark, proof, evidence, seen, quorum, already, Optional.empty());
+        }
+    }
+
+    /// What was proven at the end of a step.
+    ///
+    /// - `passed`: false if the step's own check could not be made
+    /// - `history`: whether the cluster still has its earlier data; empty if the step did not call for that check
+    record Checks(boolean passed, Optional<Verdict> history) {}
 
     /// A definite refusal, or a check that did not hold in time. `acted` tells whether the action had reported
     /// success.

@@ -12,8 +12,10 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.plan.Verdict;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
 /// - `last`: the latest status sentence; `choices`: the commands that a person may give
 /// - `quorum`: as seen by the last verification, or by the plan before the first one
 /// - `permitted`: when the last vote came in; Instant.EPOCH until then
+/// - `checks`: what each verified step has proven, by its number
 public record RunProgress(
         RunId run,
         Request request,
@@ -57,7 +60,8 @@ public record RunProgress(
         Instant permitted,
         Instant updated,
         long sequence,
-        Quorum quorum) {
+        Quorum quorum,
+        Map<Integer, RunEvent.Checks> checks) {
     /// What is known of the step at the mark.
     public enum StepPhase {
         UNTOUCHED,
@@ -81,6 +85,7 @@ public record RunProgress(
         votes = List.copyOf(votes);
         left = List.copyOf(left);
         choices = List.copyOf(choices);
+        checks = Map.copyOf(checks);
     }
 
     /// Folds the entries of a run. The first entry must be its proposal.
@@ -137,6 +142,17 @@ public record RunProgress(
 
     public int stepCount() {
         return request.plan().steps().size();
+    }
+
+    /// Whether the check after this step is known to have been made, and to have held.
+    public boolean hasPassed(int step) {
+        var recorded = checks.get(step);
+        return recorded != null && recorded.passed();
+    }
+
+    /// Whether the cluster had its earlier data after the last step. Empty if the run has no such result.
+    public Optional<Verdict> historyAtEnd() {
+        return Optional.ofNullable(checks.get(stepCount())).flatMap(RunEvent.Checks::history);
     }
 
     /// How many steps, from the first on, are verified and not undone.

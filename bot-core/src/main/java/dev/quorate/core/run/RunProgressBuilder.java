@@ -10,7 +10,9 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -39,6 +41,7 @@ final class RunProgressBuilder {
     private Instant updatedAt;
     private long sequence;
     private Quorum quorum;
+    private final Map<Integer, RunEvent.Checks> checks = new HashMap<>();
 
     RunProgressBuilder(RunEntry first, RunEvent.Proposed proposed) {
         run = first.run();
@@ -77,6 +80,7 @@ final class RunProgressBuilder {
         updatedAt = from.updated();
         sequence = from.sequence();
         quorum = from.quorum();
+        checks.putAll(from.checks());
     }
 
     void apply(RunEntry entry) {
@@ -188,6 +192,7 @@ final class RunProgressBuilder {
             moveTo(Mark.back(at.step() - 1), RunProgress.StepPhase.UNTOUCHED);
         } else {
             verifiedStep = at.step();
+            event.checks().ifPresent(made -> checks.put(at.step(), made));
             var hasNextBegun = lastBegunStep > at.step();
             moveTo(
                     Mark.forward(at.step() + 1),
@@ -286,6 +291,7 @@ final class RunProgressBuilder {
                 permittedAt,
                 updatedAt,
                 sequence,
-                quorum);
+                quorum,
+                checks);
     }
 }

@@ -30,6 +30,7 @@ final class PostconditionWait {
     StepDecision decide(ClusterState seen) throws InterruptedException {
         return switch (attempt.verifyAfterSuccess(seen)) {
             case Verdict.Holds(var words) -> whileItHolds(seen, words);
+            case Verdict.Unchecked(var why) -> Verified.unchecked(why, seen);
             case Verdict.Not unmet -> whileUnmet(seen, unmet);
         };
     }

@@ -72,11 +72,12 @@ final class StepDecider {
         if (attempt.hasNothingToUndo()) {
             return new Verified("nothing to undo", seen, true);
         }
-        if (attempt.requiredHoldTime().isZero() && attempt.verify(seen) instanceof Verdict.Holds(var words)) {
+        var verdict = attempt.verify(seen);
+        if (attempt.requiredHoldTime().isZero() && verdict instanceof Verdict.Holds(var words)) {
             return new Verified(words, seen, attempt.step().changes());
         }
         if (attempt.isReadOnly()) {
-            return new Verify();
+            return verdict instanceof Verdict.Unchecked(var why) ? Verified.unchecked(why, seen) : new Verify();
         }
         if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
             return new Halt(HaltCode.UNDO_WOULD_LOSE_WRITES, RESTORE_HAS_SERVED, false);

@@ -15,8 +15,17 @@ sealed interface StepDecision {
     /// The step only reads: wait for its check.
     record Verify() implements StepDecision {}
 
-    /// The step is done. `already` says that nothing had to be changed for it.
-    record Verified(String proof, ClusterState seen, boolean already) implements StepDecision {}
+    /// The step is done. `already` says that nothing had to be changed for it. Without `isChecked`, its check
+    /// could not be made, and `proof` says why.
+    record Verified(String proof, ClusterState seen, boolean already, boolean isChecked) implements StepDecision {
+        Verified(String proof, ClusterState seen, boolean already) {
+            this(proof, seen, already, true);
+        }
+
+        static Verified unchecked(String why, ClusterState seen) {
+            return new Verified(why, seen, false, false);
+        }
+    }
 
     /// Record what has become of the action.
     record Report(RunEvent event) implements StepDecision {}

@@ -264,8 +264,9 @@ public final class StepRunner implements AutoCloseable {
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         run.absenceWait().onStepVerified(run.progress(), seen);
         rebootHandler.resetTries();
+        var checks = Optional.of(new RunEvent.Checks(verified.isChecked(), Optional.empty()));
         return record(new RunEvent.Verified(
-                mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already()));
+                mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already(), checks));
     }
 
     /// A renewal also asks the members from their own hosts, where the bot's certificate plays no part.

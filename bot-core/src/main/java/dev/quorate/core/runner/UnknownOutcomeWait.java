@@ -43,6 +43,7 @@ final class UnknownOutcomeWait {
     StepDecision decide(ClusterState seen) {
         return switch (attempt.verify(seen)) {
             case Verdict.Holds(var words) -> new Verified(words, seen, false);
+            case Verdict.Unchecked(var why) -> Verified.unchecked(why, seen);
             case Verdict.Not(var why, _) -> whileUnmet(seen, why);
         };
     }

@@ -843,6 +843,7 @@ class CheckTest {
                 assertThat(verdict).as(name + ": " + proof).isEqualTo("holds");
                 assertThat(proof).contains(words);
             }
+            case Verdict.Unchecked(var why) -> throw new AssertionError("not checked: " + why);
             case Verdict.Not(var why, var hopeless) -> {
                 assertThat(verdict).as(name + ": " + why).isEqualTo(hopeless ? "never" : "not");
                 assertThat(why).contains(words);

@@ -19,7 +19,7 @@ record RunPhase(Instant began, Duration took, String what) {
         for (var entry : entries) {
             var ended = switch (entry.event()) {
                 case RunEvent.Permitted _ -> "Waiting for approval";
-                case RunEvent.Verified(var mark, _, _, _, _, _) ->
+                case RunEvent.Verified(var mark, _, _, _, _, _, _) ->
                     (mark.isUndo() ? "Undoing " : "") + mark.step() + ". "
                             + plan.step(mark.step()).title();
                 case RunEvent.NeedsPerson(var why, _) -> "Stuck: " + why;

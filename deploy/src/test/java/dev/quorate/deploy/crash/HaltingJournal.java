@@ -72,7 +72,7 @@ final class HaltingJournal implements AuditRecord {
             case RunEvent.Deferred(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Unknown(var mark, _) -> kind + " " + mark;
             case RunEvent.NotDone(var mark, _) -> kind + " " + mark;
-            case RunEvent.Verified(var mark, _, _, _, _, _) -> kind + " " + mark;
+            case RunEvent.Verified(var mark, _, _, _, _, _, _) -> kind + " " + mark;
             case RunEvent.Failed(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Advanced(var mark, _) -> kind + " " + mark;
             case RunEvent.Repeated(var mark, _) -> kind + " " + mark;

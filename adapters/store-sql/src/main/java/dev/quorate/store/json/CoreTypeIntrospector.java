@@ -64,6 +64,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     RefusalCode.UNSPECIFIED,
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
             new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
+            new FieldDefault("checks", Optional.empty(), part -> isComponent(part, RunEvent.Verified.class, 6)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
             new FieldDefault(
                     "hosts to keep stopped",
@@ -143,6 +144,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                         || isPodCommand(part)
                         || part.getName().equals("keepStopped")
                         || part.getName().equals("planProof")
+                        || part.getName().equals("checks")
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
     }
