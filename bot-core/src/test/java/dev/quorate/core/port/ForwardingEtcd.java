@@ -27,6 +27,11 @@ public interface ForwardingEtcd extends EtcdPort, ForwardingEtcdReader {
     }
 
     @Override
+    default KeyValueWriter openKeyWriter(Url via, Duration deadline) throws IOException {
+        return etcd().openKeyWriter(via, deadline);
+    }
+
+    @Override
     default ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd().openChangeWatch(endpoint);
     }

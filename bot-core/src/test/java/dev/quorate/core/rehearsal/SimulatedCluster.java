@@ -13,6 +13,9 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyValueWriter;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +63,7 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
 
     private final SimulatedDatabases databaseControls;
     private final InjectedFailures mishaps;
+    private final SimulatedValues values = new SimulatedValues(this);
 
     /// The last data of each member that ever ran, even if no disk has it any more.
     private final Map<MemberId, SimulatedMemberData> known = new HashMap<>();
@@ -100,6 +104,20 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
 
     public SimulatedDatabases databases() {
         return databaseControls;
+    }
+
+    public SimulatedValues values() {
+        return values;
+    }
+
+    @Override
+    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
+        return values.isUsed() ? values : super.openKeyReader(endpoint, deadline);
+    }
+
+    @Override
+    public KeyValueWriter openKeyWriter(Url via, Duration deadline) {
+        return values;
     }
 
     /// etcd dies and stays dead; its data is intact.

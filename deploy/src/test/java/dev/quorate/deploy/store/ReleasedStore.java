@@ -137,7 +137,8 @@ final class ReleasedStore {
     static TestBot.Builder configured(String release, Path folder, Store store, Clock clock) throws IOException {
         var watched = new ArrayList<TestCluster>();
         for (var name : CLUSTERS) {
-            watched.add(watched(release, folder, name, clock));
+            watched.add(keptCluster(release, folder, name, clock)
+                    .watched(List.of("console:" + name, "slack:" + slackChannel(name))));
         }
         return TestBot.builder(clock, store).clusters(watched).people(people());
     }
@@ -154,10 +155,9 @@ final class ReleasedStore {
         }
     }
 
-    private static TestCluster watched(String release, Path folder, String name, Clock clock) throws IOException {
+    static KeptCluster keptCluster(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
-        var cluster = KeptCluster.ofThree(world, name, clock);
-        return cluster.watched(List.of("console:" + name, "slack:" + slackChannel(name)));
+        return KeptCluster.ofThree(world, name, clock);
     }
 
     static String slackChannel(String cluster) {
