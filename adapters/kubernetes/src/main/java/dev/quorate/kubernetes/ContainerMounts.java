@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.settings.ExecStartArguments;
@@ -41,6 +42,44 @@ record ContainerMounts(EtcdContainer container) {
                 : Optional.empty();
     }
 
+    Optional<DataPlace> locateData(PodTemplate template, ContainerVariables variables) {
+        return locate(findDataDirectory(template, variables), variables);
+    }
+
+    /// Also in its usual place, the log may have a mount of its own.
+    Optional<DataPlace> locateWal(PodTemplate template, ContainerVariables variables) {
+        var directory = isSet(template, "ETCD_WAL_DIR")
+                ? template.setting("ETCD_WAL_DIR").map(this::toAbsolute)
+                : findDataDirectory(template, variables).map(data -> data + "/member/wal");
+        return locate(directory, variables);
+    }
+
+    /// A directory that only a script or a file names is taken to be on the one volume that can hold data.
+    private Optional<DataPlace> locate(Optional<String> directory, ContainerVariables variables) {
+        if (directory.isEmpty()) {
+            var places = mounts().filter(this::canHoldData)
+                    .map(mount -> toPlace(mount, "", variables))
+                    .toList();
+            var isOneVolume = places.stream().map(DataPlace::volume).distinct().count() == 1;
+            return isOneVolume ? Optional.of(places.getFirst()) : Optional.empty();
+        }
+        var path = asFolder(directory.get());
+        return Optional.of(findMount(path)
+                .map(mount -> toPlace(mount, path.substring(folderOf(mount).length()), variables))
+                .orElse(new DataPlace(MissingNode.getInstance(), path)));
+    }
+
+    private boolean canHoldData(JsonNode mount) {
+        return !mount.path("readOnly").asBoolean()
+                && !"/tmp/".equals(folderOf(mount))
+                && Stream.of("secret", "configMap", "projected", "downwardAPI").noneMatch(volumeOf(mount)::has);
+    }
+
+    private DataPlace toPlace(JsonNode mount, String below, ContainerVariables variables) {
+        var subPath = Fields.text(mount.path("subPath")) + variables.expand(Fields.text(mount.path("subPathExpr")));
+        return new DataPlace(volumeOf(mount), asFolder(subPath + "/" + below));
+    }
+
     List<String> listSecrets() {
         return mounts().flatMap(this::secretsOf)
                 .map(ContainerMounts::nameOf)
@@ -76,9 +115,12 @@ record ContainerMounts(EtcdContainer container) {
             return named.filter(path -> path.startsWith("/"));
         }
         var isDefault = !isSet(template, "ETCD_DATA_DIR") && variables.knowsAllNames();
-        var workingDirectory = Fields.text(container.json().path("workingDir"));
         return (isDefault ? Optional.of(template.setting("ETCD_NAME").orElse("default") + ".etcd") : named)
-                .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);
+                .map(this::toAbsolute);
+    }
+
+    private String toAbsolute(String path) {
+        return path.startsWith("/") ? path : Fields.text(container.json().path("workingDir")) + "/" + path;
     }
 
     private static boolean isSet(PodTemplate template, String variable) {

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -33,6 +34,10 @@ final class PodChanger {
     }
 
     private void send(PodAction action) throws KubernetesException {
+        // AbandonVolume leaves the data behind on purpose, on a volume that is kept.
+        if (action.endsPod() && !(action instanceof PodAction.AbandonVolume)) {
+            requireDataFollows();
+        }
         var patches = new PodPatches(pod);
         switch (action) {
             case PodAction.AddShellContainer add -> patch(patches.addHelper(add, requireVolume()));
@@ -47,6 +52,18 @@ final class PodChanger {
             case PodAction.RecreatePod _, PodAction.ReleasePod _ -> delete(pod.path(), pod.uid(), false);
             case PodAction.AbandonVolume abandon -> abandon(abandon);
         }
+    }
+
+    /// A dry run cannot judge a deleted claim, because its plan may give the pod a new one first.
+    private void requireDataFollows() throws KubernetesException {
+        var storage = pod.facts().storage();
+        if (storage.followsPod() || (isDryRun && storage == PodStorage.DELETED_CLAIM)) {
+            return;
+        }
+        throw new KubernetesException(
+                storage == PodStorage.UNREAD_CLAIM ? Kind.UNAVAILABLE : Kind.INVALID,
+                "the data of " + pod.name() + " " + storage.describe(),
+                "Do not delete the pod. Ask `diagnose`.");
     }
 
     private PodTemplate.Volume requireVolume() throws KubernetesException {

@@ -30,6 +30,7 @@ final class PodReader {
     private final Redactor redaction;
     private final SharedRequests<JsonNode> shared;
     private final ConfigMapReader configMaps;
+    private final StorageReader storage;
 
     PodReader(
             StatefulSetName name,
@@ -42,6 +43,7 @@ final class PodReader {
         this.context = context;
         this.shared = new SharedRequests<>(clock, SHARE_TIME);
         this.configMaps = new ConfigMapReader(shared);
+        this.storage = new StorageReader(clock);
         this.redaction = redaction;
     }
 
@@ -55,10 +57,8 @@ final class PodReader {
                 .map(one -> shared.share("services/" + one, () -> requests.start("services/" + one)));
         var pod = requests.find(podRequest);
         var etcd = EtcdContainer.find(name, pod.orElseGet(() -> set.makePod(podName)), container);
-        var redactor = new SettingRedactor(redaction);
-        var variables = new ContainerVariables(
-                etcd, configMaps.read(ContainerVariables.listConfigMaps(etcd), requests), redactor);
-        var template = etcd.toTemplate(variables, redactor);
+        var variables = readVariables(etcd, requests);
+        var template = etcd.toTemplate(variables, new SettingRedactor(redaction));
         var parser = new PodStatusParser(template.container(), redaction);
         var status = pod.map(parser::parseStatus);
 
@@ -88,11 +88,13 @@ final class PodReader {
                 findUsualImage(json, template, set),
                 template.isHeld() && parser.isHoldSeen(json, events),
                 parser.parseEphemerals(json));
+        var places = StorageReader.Places.of(etcd, template, variables);
+        var nextPlaces = locateData(set.makeSuccessor(etcd.pod(), ordinal), requests);
         var facts = new PodFacts(
                 podName,
                 ordinal,
                 setFacts,
-                template,
+                template.withStorage(storage.read(places, nextPlaces, claim, requests)),
                 status,
                 claim,
                 events,
@@ -101,6 +103,24 @@ final class PodReader {
                 variables.findConfigMapDigest(),
                 variables.unreadConfigMaps());
         return new PodObject(facts, json);
+    }
+
+    /// A template without etcd's container must not hide the pod that still runs.
+    private StorageReader.Places locateData(JsonNode pod, Requests requests) {
+        try {
+            var etcd = EtcdContainer.find(name, pod, container);
+            var variables = readVariables(etcd, requests);
+            return StorageReader.Places.of(etcd, etcd.toTemplate(variables, new SettingRedactor(redaction)), variables);
+        } catch (KubernetesException _) {
+            return new StorageReader.Places(pod, Optional.empty(), Optional.empty());
+        }
+    }
+
+    private ContainerVariables readVariables(EtcdContainer etcd, Requests requests) {
+        return new ContainerVariables(
+                etcd,
+                configMaps.read(ContainerVariables.listConfigMaps(etcd), requests),
+                new SettingRedactor(redaction));
     }
 
     private int parseOrdinal(String podName) throws KubernetesException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.StatefulSetName;
+import java.util.List;
 import java.util.Optional;
 
 /// A StatefulSet as the API server has sent it.
@@ -46,6 +47,9 @@ record StatefulSetObject(StatefulSetName name, JsonNode json) {
             pod.setAll(template.deepCopy());
         }
         pod.withObjectProperty("metadata").put("name", podName).put("namespace", name.namespace());
+        pod.withObject("/metadata/labels")
+                .put("statefulset.kubernetes.io/pod-name", podName)
+                .put("apps.kubernetes.io/pod-index", podName.substring(podName.lastIndexOf('-') + 1));
         var volumes = pod.withObjectProperty("spec").withArrayProperty("volumes");
         for (var claim : json.at("/spec/volumeClaimTemplates")) {
             var volume = Fields.text(claim.at("/metadata/name"));
@@ -56,6 +60,25 @@ record StatefulSetObject(StatefulSetName name, JsonNode json) {
                     .put("claimName", volume + "-" + podName);
         }
         return pod;
+    }
+
+    /// Returns the pod that would follow this one. Below the partition of a rollout, it comes from the earlier
+    /// template,
+    /// which the bot may not read. A pod of that template shows it, but a newer one proves no tie to a node.
+    JsonNode makeSuccessor(JsonNode pod, int ordinal) {
+        var facts = toFacts(Optional.empty(), Optional.empty());
+        var next = makePod(name.podName(ordinal));
+        if (ordinal >= facts.partition().orElse(0) || facts.currentRevision().equals(facts.updateRevision())) {
+            return next;
+        }
+        var spec = next.withObjectProperty("spec");
+        if (facts.currentRevision().equals(Fields.text(pod.at("/metadata/labels/controller-revision-hash")))) {
+            spec.removeAll().setAll(pod.withObjectProperty("spec"));
+            spec.remove("nodeName");
+        } else {
+            spec.remove(List.of("nodeName", "nodeSelector", "affinity"));
+        }
+        return next;
     }
 
     private Optional<String> findOwner() {

@@ -14,6 +14,12 @@ record VolumeObject(String name, JsonNode json) {
         return claimUid.equals(Fields.text(json.at("/spec/claimRef/uid")));
     }
 
+    /// Whether it is another folder on each node that may take its pod.
+    boolean differsByNode() {
+        return json.path("spec").has("hostPath")
+                && NodePins.findOnlyNode(json.at("/spec/nodeAffinity/required")).isEmpty();
+    }
+
     /// Says in a clause why the volume would not outlive its claim.
     Optional<String> findLoss() {
         return "Retain".equals(Fields.text(json.at("/spec/persistentVolumeReclaimPolicy")))

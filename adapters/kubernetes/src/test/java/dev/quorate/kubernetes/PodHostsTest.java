@@ -53,7 +53,11 @@ final class PodHostsTest {
         assertThat(pod.status().orElseThrow().state()).isEqualTo(new PodFacts.Running(at("10:00:05")));
         assertThat(api.asked)
                 .containsExactlyInAnyOrder(
-                        "statefulsets/etcd", "pods/etcd-1", "services/peers", "persistentvolumeclaims/data-etcd-1");
+                        "statefulsets/etcd",
+                        "pods/etcd-1",
+                        "services/peers",
+                        "persistentvolumeclaims/data-etcd-1",
+                        "/api/v1/persistentvolumes/disk-2");
     }
 
     @Test

@@ -78,6 +78,16 @@ public record PodFacts(
                 unreadConfigMaps);
     }
 
+    /// The one answer to "would the next pod find this pod's data?". A claim without a volume has no data to lose.
+    public PodStorage storage() {
+        if (claim.isEmpty()) {
+            return template.storage() == PodStorage.CLAIM ? PodStorage.UNREAD_CLAIM : template.storage();
+        }
+        return claim.get().isDeleted() && claim.get().volume().isPresent()
+                ? PodStorage.DELETED_CLAIM
+                : template.storage();
+    }
+
     /// Returns the arguments of kubectl that keep a volume when its claim is gone.
     public static String retainCommand(String volume) {
         return "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 /// - `preStop`: the command of that hook; none if there is no such command
 /// - `dataVolume`: the volume on which the data directory lies; empty if it lies on none, or is not known
 /// - `mounts`: all that the container mounts, also that volume
+/// - `storage`: what its volumes mean for the next pod. [PodFacts#storage()] adds the state of the claim
 public record PodTemplate(
         String container,
         String image,
@@ -30,7 +31,8 @@ public record PodTemplate(
         List<String> preStop,
         Optional<Volume> dataVolume,
         List<KubeletProbe> probes,
-        List<Mount> mounts) {
+        List<Mount> mounts,
+        PodStorage storage) {
 
     /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
     public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
@@ -47,6 +49,32 @@ public record PodTemplate(
         preStop = List.copyOf(preStop);
         probes = List.copyOf(probes);
         mounts = List.copyOf(mounts);
+    }
+
+    /// Creates a template of whose storage only `dataVolume` is known.
+    public PodTemplate(
+            String container,
+            String image,
+            List<String> command,
+            SortedMap<String, String> environment,
+            Optional<String> memoryLimit,
+            Optional<Duration> liveness,
+            List<String> preStop,
+            Optional<Volume> dataVolume,
+            List<KubeletProbe> probes,
+            List<Mount> mounts) {
+        this(
+                container,
+                image,
+                command,
+                environment,
+                memoryLimit,
+                liveness,
+                preStop,
+                dataVolume,
+                probes,
+                mounts,
+                dataVolume.map(Volume::toStorage).orElse(PodStorage.UNKNOWN_PLACE));
     }
 
     /// Creates a template whose probes and mounts are not known.
@@ -96,7 +124,29 @@ public record PodTemplate(
     /// - `hasSubPath`: whether it, or a file that etcd needs, is mounted in part, which an ephemeral container
     ///   cannot do
     public record Volume(
-            String name, String mountPath, Optional<String> claim, boolean isEmptyDir, boolean hasSubPath) {}
+            String name, String mountPath, Optional<String> claim, boolean isEmptyDir, boolean hasSubPath) {
+        private PodStorage toStorage() {
+            if (isEmptyDir) {
+                return PodStorage.EMPTY_DIR;
+            }
+            return claim.isPresent() ? PodStorage.CLAIM : PodStorage.UNKNOWN_KIND;
+        }
+    }
+
+    public PodTemplate withStorage(PodStorage other) {
+        return new PodTemplate(
+                container,
+                image,
+                command,
+                environment,
+                memoryLimit,
+                liveness,
+                preStop,
+                dataVolume,
+                probes,
+                mounts,
+                other);
+    }
 
     public PodTemplate with(Optional<Volume> volume) {
         return new PodTemplate(

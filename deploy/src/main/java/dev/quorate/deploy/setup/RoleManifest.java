@@ -48,7 +48,7 @@ record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean uses
             subjects:
               - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
             ---
-            # The rest is needed only for a lost node. Before it deletes a claim, the bot checks that its volume is kept.
+            # The rest lets the bot check that a volume follows its pod, and is kept when a lost node's claim is deleted.
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: "quorate-repair:%1$s:%2$s"}

@@ -52,6 +52,19 @@ final class PodActionsTest {
     }
 
     @Test
+    void neither_a_step_nor_an_undo_deletes_a_pod_whose_claim_was_deleted_during_the_run() {
+        api.withHelper()
+                .held()
+                .recorded
+                .edit(
+                        "claim-etcd-1",
+                        claim -> claim.withObject("/metadata").put("deletionTimestamp", "2026-03-01T10:00:00Z"));
+
+        assertRefused(RECREATE, "claim that was deleted");
+        assertRefused(RELEASE, "claim that was deleted");
+    }
+
+    @Test
     void a_release_deletes_only_a_held_pod() {
         assertThat(api.withHelper().act(RELEASE)).isEqualTo(DONE);
         assertRefused(RECREATE, "is not held");

@@ -3,7 +3,6 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -35,14 +34,7 @@ final class KilledPodCause implements PodCause {
         return pod.lastExit()
                 .filter(exit -> exit.reason().equals("OOMKilled"))
                 .map(exit -> outOfMemoryFinding(pod, exit))
-                .or(() -> ProbeKill.find(pod).map(ProbeKill::toFinding))
-                .map(finding -> pod.isOnEmptyDir()
-                                && !finding.code().equals(ProbeKill.CONSEQUENCE)
-                                && !finding.cures().isEmpty()
-                        ? finding.withCures(List.of(new Cure.ByHand("A new template replaces every pod, and their data"
-                                + " ends with them, because it is on an emptyDir. Save a snapshot, and move the"
-                                + " cluster to lasting volumes when you change the template.")))
-                        : finding);
+                .or(() -> ProbeKill.find(pod).map(ProbeKill::toFinding));
     }
 
     private static Finding outOfMemoryFinding(ObservedPod pod, PodFacts.Exited exit) {
@@ -61,6 +53,7 @@ final class KilledPodCause implements PodCause {
                                 + limit.map(amount -> " Its limit is " + amount.group() + ".")
                                         .orElse("")))
                 .meaning("A new member would need as much memory. Large reads and a large database use the most.")
-                .curedBy(raise.orElseGet(() -> pod.describe("Give etcd more memory, or free some on its node:")));
+                .curedBy(raise.orElseGet(() -> new StorageCures(pod)
+                        .guardRollout(pod.describe("Give etcd more memory, or free some on its node:"))));
     }
 }

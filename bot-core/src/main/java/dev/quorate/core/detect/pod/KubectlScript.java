@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
@@ -74,9 +75,21 @@ final class KubectlScript {
         return new Cure.ByHand(words + " Paste all of these lines into bash or zsh at once:", lines);
     }
 
+    static Cure changeTemplate(ObservedPod pod, String words, String arguments) {
+        return new StorageCures(pod).guardRollout(rollOut(pod, words, arguments));
+    }
+
+    /// Goes back to the template of `older`. If the newer one has moved the data, that is the way back to it.
+    static Cure restoreTemplate(ObservedPod pod, ObservedPod older, String arguments) {
+        var undo = rollOut(pod, "Go back to the template that works.", arguments);
+        return older.facts().storage() == PodStorage.ELSEWHERE_IN_NEXT_POD
+                ? undo
+                : new StorageCures(pod).guardRollout(undo);
+    }
+
     /// A changed template makes Kubernetes delete a healthy pod while this one is down, which can cost the quorum. So
     /// this pod gets the new template first, and the others only when it is ready.
-    static Cure changeTemplate(ObservedPod pod, String words, String arguments) {
+    private static Cure rollOut(ObservedPod pod, String words, String arguments) {
         var script = new KubectlScript(pod);
         var partition = pod.set().partition();
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));

@@ -48,6 +48,11 @@ final class LostNodeCause implements PodCause {
 
     /// A forced deletion does not stop a node that is only cut off, and two etcds must never share a member's data.
     static Cure adviseMove(ObservedPod pod, String node) {
+        // The finding about a deleted claim keeps its volume first.
+        if (!pod.template().storage().followsPod()) {
+            return new Cure.ByHand(new StorageCures(pod).describeRisk() + " Do not delete the pod while its data may be"
+                    + " needed. Otherwise, follow your chart's manual for a member that has lost its data.");
+        }
         return new KubectlScript(pod)
                 .add(
                         "q_kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"

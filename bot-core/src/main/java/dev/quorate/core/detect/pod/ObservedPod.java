@@ -105,9 +105,6 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
             return List.of("I cannot tell on which volume its data is");
         }
         var misfits = new ArrayList<String>();
-        if (volume.isEmptyDir()) {
-            misfits.add("its data is on an emptyDir, so each new pod is empty again");
-        }
         if (volume.hasSubPath()) {
             misfits.add("its data, or a file that etcd needs, is mounted with a subPath, which an ephemeral container"
                     + " cannot do");
@@ -259,8 +256,9 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return hasStatus(status -> status.deleted().isPresent());
     }
 
-    boolean isOnEmptyDir() {
-        return template().dataVolume().filter(PodTemplate.Volume::isEmptyDir).isPresent();
+    /// Whether its data is known to follow it into the next pod.
+    boolean keepsData() {
+        return facts.storage().followsPod();
     }
 
     /// Whether etcd's container is known to run, or to have run, in this pod.
@@ -377,8 +375,10 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Deleting a pod restarts etcd from the template, and ends a hold.
     Cure release() {
-        return kubectl(
-                "Delete the pod. Its volume stays, and the StatefulSet starts a new one:", "delete pod " + name());
+        return new StorageCures(this)
+                .guardDeletion(kubectl(
+                        "Delete the pod. Its volume stays, and the StatefulSet starts a new one:",
+                        "delete pod " + name()));
     }
 
     /// A survivor takes the snapshot of a leader that lacks its writes, once that leader's log is longer than its own.

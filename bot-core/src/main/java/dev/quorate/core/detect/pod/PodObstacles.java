@@ -98,9 +98,15 @@ public record PodObstacles(ObservedPod pod) {
                 List.of(findRollout(), findOrderedPolicy(), findHidingService()));
     }
 
+    /// Every repair deletes the pod, at its end or as an undo.
     private List<Obstacle> list(List<String> misfits, List<Optional<Obstacle>> others) {
         var all = new ArrayList<>(listScriptRisks());
-        misfits.forEach(why -> all.add(toMisfit(why)));
+        var unsafe = PodRiskDetector.detectUnsafeStorage(pod);
+        unsafe.ifPresent(risk -> all.addFirst(toObstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk)));
+        // Most misfits are cured in the template, whose change would replace the pods.
+        if (unsafe.isEmpty() || pod.lacksConfigMap()) {
+            misfits.forEach(why -> all.add(toMisfit(why)));
+        }
         others.forEach(other -> other.ifPresent(all::add));
         return all;
     }
@@ -256,7 +262,7 @@ public record PodObstacles(ObservedPod pod) {
     Cure adviseOnRollout(int keep) {
         var set = pod.set();
         var name = set.name().name();
-        return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp())
+        return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp() && other.keepsData())
                 ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
                 : pod.kubectl(
                         "Pause it. After the repair, set the partition back to "

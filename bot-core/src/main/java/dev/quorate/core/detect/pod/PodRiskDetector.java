@@ -2,7 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -20,8 +20,9 @@ public final class PodRiskDetector implements Detector {
             Layer.HOST,
             Severity.NOTE,
             "No symptom, until the pod is deleted or its node is drained.",
-            "The data is on an `emptyDir`, or its claim was deleted and only waits for the pod's end.",
-            "Save a snapshot, and give the member a lasting volume.");
+            "The next pod may not find the data, as on an `emptyDir`, a deleted claim, or a `hostPath` tied to no"
+                    + " node.",
+            "Delete no pod. Save a snapshot, and then tie the pod to its node, or move the cluster to claims.");
     private static final Code SCRIPTS_DELETE_DATA = new Code(
             "bitnami-deletes-data",
             Layer.HOST,
@@ -69,16 +70,23 @@ public final class PodRiskDetector implements Detector {
                 .flatMap(pod -> Stream.of(
                                 Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnreleased),
                                 detectRecentKill(pod),
-                                detectFleetingData(pod))
+                                detectDeletedClaim(pod))
                         .flatMap(Optional::stream)
                         .map(pod::leaveToOperator));
+        // A failed read says nothing about the installation.
+        var ofStorage = pods.stream()
+                .filter(pod -> pod.facts().status().isPresent() && pod.facts().storage() != PodStorage.UNREAD_CLAIM)
+                .flatMap(pod -> detectUnsafeStorage(pod).map(pod::leaveToOperator).stream())
+                .distinct();
         var ofScripts = pods.stream()
                 .map(PodRiskDetector::listScriptRisks)
                 .filter(risks -> !risks.isEmpty())
                 .limit(1)
                 .flatMap(List::stream);
         var ofService = pods.stream().limit(1).flatMap(pod -> detectNoneReady(pod).stream());
-        return Stream.of(ofService, ofPods, ofScripts).flatMap(found -> found).toList();
+        return Stream.of(ofService, ofPods, ofStorage, ofScripts)
+                .flatMap(found -> found)
+                .toList();
     }
 
     /// An alarm fails most probes, and has a finding of its own.
@@ -112,25 +120,28 @@ public final class PodRiskDetector implements Detector {
     }
 
     static Optional<Finding> detectFleetingData(ObservedPod pod) {
-        return detectDeletedClaim(pod)
-                .or(() -> Optional.of(pod.toFinding(
-                                        NOT_DURABLE,
-                                        "The data of " + pod.name() + " is on an emptyDir, and ends with the pod.")
-                                .curedBy(new Cure.ByHand("Give the StatefulSet a volumeClaimTemplate for its data.")))
-                        .filter(_ -> pod.isOnEmptyDir()));
+        return detectDeletedClaim(pod).or(() -> detectUnsafeStorage(pod));
+    }
+
+    /// A deleted claim is left out, because it is an accident of one pod, and has repairs of its own.
+    static Optional<Finding> detectUnsafeStorage(ObservedPod pod) {
+        if (pod.keepsData() || pod.facts().storage() == PodStorage.DELETED_CLAIM) {
+            return Optional.empty();
+        }
+        var cures = new StorageCures(pod);
+        return Optional.of(NOT_DURABLE.inCluster(cures.describeRisk()).curedBy(cures.adviseAllAlike()));
     }
 
     /// Kubernetes keeps a deleted claim only until its pod is gone.
     static Optional<Finding> detectDeletedClaim(ObservedPod pod) {
-        return pod.facts()
-                .claim()
-                .filter(PodFacts.Claim::isDeleted)
-                .flatMap(PodFacts.Claim::volume)
-                .map(volume -> pod.toFinding(
-                                NOT_DURABLE,
-                                "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
-                        .as(Severity.WARNING)
-                        .curedBy(pod.kubectl("Keep the volume beyond its claim:", PodFacts.retainCommand(volume))));
+        if (pod.facts().storage() != PodStorage.DELETED_CLAIM) {
+            return Optional.empty();
+        }
+        return Optional.of(pod.toFinding(
+                        NOT_DURABLE,
+                        "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
+                .as(Severity.WARNING)
+                .curedBy(new StorageCures(pod).advise()));
     }
 
     /// Returns what the chart's scripts do, or may do, when a pod stops or starts.
@@ -158,8 +169,9 @@ public final class PodRiskDetector implements Detector {
         return Optional.of(
                 pod.host().quorum().isEmpty()
                         ? finding.as(Severity.CRITICAL)
-                        : finding.curedBy(
-                                new Cure.ByHand("While the cluster is healthy, set disasterRecovery.enabled=false.")));
+                        : finding.curedBy(new StorageCures(pod)
+                                .guardRollout(new Cure.ByHand(
+                                        "While the cluster is healthy, set disasterRecovery.enabled=false."))));
     }
 
     private static Optional<Finding> detectRemovingHook(ObservedPod pod) {

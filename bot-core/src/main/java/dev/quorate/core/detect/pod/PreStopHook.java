@@ -84,10 +84,10 @@ public record PreStopHook(ObservedPod pod) {
     }
 
     Cure turnOff() {
-        return new Cure.ByHand(
-                pod.template().isBitnami()
-                        ? "While the cluster is healthy, set removeMemberOnContainerTermination=false."
-                        : "While the cluster is healthy, take that hook out of your chart.");
+        var words = pod.template().isBitnami()
+                ? "While the cluster is healthy, set removeMemberOnContainerTermination=false."
+                : "While the cluster is healthy, take that hook out of your chart.";
+        return new StorageCures(pod).guardRollout(new Cure.ByHand(words));
     }
 
     /// A container that does not run cannot be asked, but another pod of the same template has the same file.

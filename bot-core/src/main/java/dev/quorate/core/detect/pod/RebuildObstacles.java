@@ -32,13 +32,15 @@ public record RebuildObstacles(ClusterState seen) {
     }
 
     private Optional<PodObstacles.Obstacle> findInState(ObservedPod pod) {
-        if (!pod.facts().repair().joinContainers().allMatch(PodRepairFacts.Ephemeral::hasEnded)) {
+        var deletedClaim = PodRiskDetector.detectDeletedClaim(pod);
+        if (deletedClaim.isEmpty()
+                && !pod.facts().repair().joinContainers().allMatch(PodRepairFacts.Ephemeral::hasEnded)) {
             return Optional.of(new PodObstacles.Obstacle(
                     RefusalCode.MEMBER_RUNNING,
                     "etcd runs in a temporary container of " + pod.name() + ", which ends only with its pod.",
                     afterHolds(List.of(pod.release())).thenAskAgain()));
         }
-        return PodRiskDetector.detectDeletedClaim(pod).map(loss -> {
+        return deletedClaim.map(loss -> {
             var cures = new ArrayList<>(loss.cures());
             cures.add(
                     pod.isReportedEmpty()

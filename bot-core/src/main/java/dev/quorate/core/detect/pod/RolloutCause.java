@@ -147,11 +147,11 @@ final class RolloutCause implements PodCause {
     /// Empty unless an older template works in another pod.
     static Optional<Cure> adviseUndo(ObservedPod pod) {
         return pod.findWorkingOlderPod()
-                .flatMap(older -> older.facts().status())
-                .map(PodFacts.Status::revision)
-                .filter(StatefulSetName::isValid)
-                .map(revision -> KubectlScript.changeTemplate(
-                        pod, "Go back to the template that works.", toUndoArguments(pod, revision)));
+                .flatMap(older -> older.facts()
+                        .status()
+                        .map(PodFacts.Status::revision)
+                        .filter(StatefulSetName::isValid)
+                        .map(revision -> KubectlScript.restoreTemplate(pod, older, toUndoArguments(pod, revision))));
     }
 
     /// No pod shows a template that works, so this goes back to the last one with which all pods were ready. Only a
@@ -167,7 +167,7 @@ final class RolloutCause implements PodCause {
                 || worksElsewhere
                 || pod.host().quorum().isPresent()
                 || set.partition().isEmpty()
-                || pod.isOnEmptyDir()
+                || !pod.keepsData()
                 || !StatefulSetName.isValid(last)
                 || FatalLine.in(pod.host().logLines())
                         .filter(StartFailures::isRefusalOfSettings)

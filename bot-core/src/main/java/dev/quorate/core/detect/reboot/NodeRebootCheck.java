@@ -2,6 +2,7 @@ package dev.quorate.core.detect.reboot;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRiskDetector;
@@ -40,6 +41,12 @@ public final class NodeRebootCheck {
     }
 
     private static Optional<RebootReason> findObstacle(ObservedPod pod) {
+        var storage = pod.facts().storage();
+        if (storage == PodStorage.UNKNOWN_PLACE || storage == PodStorage.UNREAD_CLAIM) {
+            var why = "I cannot tell on which volume the data of " + pod.name() + " is.";
+            return Optional.of(
+                    new RebootReason.StartUnchecked(RebootReason.StartUnchecked.Gap.INCOMPLETE, List.of(why)));
+        }
         return PodRiskDetector.findLossAtRestart(pod)
                 .<RebootReason>map(finding -> new RebootReason.Found(RebootCode.WOULD_NOT_START, finding))
                 .or(() -> findDoubt(pod)
@@ -50,9 +57,6 @@ public final class NodeRebootCheck {
     private static Optional<String> findDoubt(ObservedPod pod) {
         if (pod.isRolloutPending()) {
             return Optional.of("A rolling update is under way, and may delete another pod at any moment.");
-        }
-        if (pod.facts().template().dataVolume().isEmpty()) {
-            return Optional.of("I cannot tell on which volume the data of " + pod.name() + " is.");
         }
         return new PreStopHook(pod).findDoubt();
     }
