@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.VersionStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,6 +95,11 @@ public sealed interface VolumeCheck extends Check {
             var isVoter = database.members().stream().anyMatch(one -> one.id().equals(wal.member()) && !one.learner());
             if (!isVoter) {
                 return halt("the data on " + host + " is not that of a voting member");
+            }
+            var tooOld = database.clusterVersion().filter(stored -> stored.isAtLeast(3, 1, 0) && !stored.hasLearners());
+            if (tooOld.isPresent() && seen.hosts().size() > 1) {
+                return halt("the data on " + host + " is of etcd " + VersionStep.line(tooOld.get())
+                        + ", so the other pods could not join as learners");
             }
             return Copy.atRevision(Optional.of(cluster), revision, seen.lineage())
                             .isAheadOf(copy)

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
@@ -11,6 +12,8 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.runner.TransferProgress;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +142,22 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 .orElse(1);
         return data.with(
                 Optional.of(new LogEnd(health.term(), index + 1, index, health.term(), false)),
-                Optional.of(new DatabaseEnd(health.revision(), index)));
+                Optional.of(withClusterFacts(new DatabaseEnd(health.revision(), index))));
+    }
+
+    /// A database of etcd 3 also tells a recovery the members and their minor version.
+    private DatabaseEnd withClusterFacts(DatabaseEnd database) {
+        if (health.isAll(Generation.V2)) {
+            return database;
+        }
+        var members = health.members().stream()
+                .map(one -> new StoredMembers.One(
+                        one.id(), one.learner(), one.peerUrls().getFirst().toString()))
+                .toList();
+        var agreed = health.versions().stream()
+                .min(Version::compareTo)
+                .map(oldest -> new Version(oldest.major(), oldest.minor(), 0));
+        return database.withMembers(members).withClusterVersion(agreed);
     }
 
     private static HostView.Reached asStopped(HostView.Reached host, UnaryOperator<HostView.DataDirectory> data) {

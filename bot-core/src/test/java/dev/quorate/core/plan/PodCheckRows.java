@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScenePod;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,11 +87,21 @@ final class PodCheckRows {
                 Arguments.of("behind", source, stored(48, 1, false), "never", "has had revision 50"),
                 Arguments.of("founded again", source, stored(1, 60, false), "never", "none of the data"),
                 Arguments.of("learner", source, stored(50, 0, true), "never", "voting member"),
+                Arguments.of("no learners", source, storedBy("3.3.0"), "never", "is of etcd 3.3"),
+                Arguments.of("learners", source, storedBy("3.4.0"), "holds", "revision 50"),
                 Arguments.of("source unread", source, held(true, ENDED), "not", "cannot read"),
                 Arguments.of("same", nothingNewer, stored(50, 0, false), "holds", "no data after"),
                 Arguments.of("newer", nothingNewer, stored(51, 0, false), "never", "revision 51"),
                 Arguments.of("rival unread", nothingNewer, held(true, ENDED), "not", "cannot read"),
                 Arguments.of("too small", space, held(true, ENDED), "not", "Enlarge its claim"));
+    }
+
+    private static Scene storedBy(String version) {
+        return stored(50, 0, false)
+                .host(
+                        2,
+                        host -> host.database =
+                                host.database.map(found -> found.withClusterVersion(Version.parse(version))));
     }
 
     /// Its log has `unapplied` entries after those of its database.

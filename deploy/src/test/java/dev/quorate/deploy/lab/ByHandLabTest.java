@@ -96,6 +96,8 @@ final class ByHandLabTest {
             assertThat(steps).as("%s", ended).isNotEmpty();
             var definitions = blocks(steps.getFirst())
                     .getFirst()
+                    .replace("=http-or-https", "=https")
+                    .replace("PEER_PORT=NUMBER", "PEER_PORT=2380")
                     .replace("CACERT=FILE", "CACERT=/etc/ssl/etcd/ca.pem")
                     .replace("CERT=FILE", "CERT=/etc/ssl/etcd/etcd.pem")
                     .replace("KEY=FILE", "KEY=/etc/ssl/etcd/etcd.key");

@@ -38,6 +38,7 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -142,7 +143,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                 "stop member " + host + " in " + ask.cluster(),
                 ask,
                 clusterId(place),
-                place.version().toString(),
+                StartingVersion.on(place.address(), seen).describe(),
                 seen.at(),
                 seen.fingerprint(),
                 members(),

@@ -47,6 +47,7 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +153,7 @@ record HostRepair(
                         Remedy.diagnose().withCaution("Start nothing."));
             }
             var members = countRunningAsHealthy(lost.votingSeats(), seen, place, id.get());
-            return new HostRepair(ask, seen, refusals, place, lost.peerUrl(place.launcher()), id.get(), members)
+            return new HostRepair(ask, seen, refusals, place, lost.seatKey(place.address()), id.get(), members)
                     .planIfAllowed(plan);
         });
     }
@@ -304,12 +305,13 @@ record HostRepair(
         var version = seen.answered().stream()
                 .map(view -> view.status().version())
                 .min(Version::compareTo)
-                .orElseGet(place::version);
+                .map(Version::toString)
+                .orElseGet(StartingVersion.on(address(), seen)::describe);
         return new Plan(
                 title + " in " + ask.cluster(),
                 ask,
                 cluster,
-                version.toString(),
+                version,
                 seen.at(),
                 seen.fingerprint(),
                 members,

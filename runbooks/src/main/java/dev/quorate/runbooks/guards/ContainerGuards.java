@@ -9,11 +9,12 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Refuses container setups that a plan could not change safely, and names the line to write instead.
-record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
+record ContainerGuards(RefusalFactory refusals, EtcdHost place, StartingVersion version) {
     Optional<Refusal> findRefusal() {
         return refuseScriptedStart().or(() -> place.unit().container().flatMap(this::checkContainer));
     }
@@ -55,9 +56,11 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                         "`docker run` without `-d`, and `Type=simple`"))
                 .or(() -> refusals.refuseIf(
                         place.launcher().restartsToDropOverride()
-                                && !place.version().hasLearners(),
+                                && version.atLeast()
+                                        .filter(known -> !known.hasLearners())
+                                        .isPresent(),
                         RefusalCode.UNSUPPORTED_VERSION,
-                        "A static pod joins as a learner, and etcd " + place.version() + " has none.",
+                        "A static pod joins as a learner, and etcd " + version.describe() + " has none.",
                         "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
                 .or(() -> refusals.refuseIf(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),

@@ -27,6 +27,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -310,9 +311,14 @@ public final class HostGuards {
     /// Returns what was planned, if these hosts have the version that the cluster runs. Otherwise the refusal names
     /// each that has another, and the further work that the plan needs.
     public static Planned requireVersion(
-            Version running, List<EtcdHost> places, RefusalFactory refusals, ClusterState seen, Planned planned) {
+            StartingVersion version,
+            List<EtcdHost> places,
+            RefusalFactory refusals,
+            ClusterState seen,
+            Planned planned) {
+        var running = version.describe();
         var unfit = new ArrayList<>(places);
-        unfit.removeIf(place -> new HostGuards(refusals, seen, place).hasVersion(running));
+        unfit.removeIf(place -> version.atLeast().stream().allMatch(new HostGuards(refusals, seen, place)::hasVersion));
         if (unfit.isEmpty()) {
             return planned;
         }

@@ -9,19 +9,23 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// A member, as far as it is known without a quorum and without a login.
-record KnownPeer(String name, Url peerUrl, List<Url> clients) {
+///
+/// - `peerUrl`: for a shell. Without a member list, it has variables that the person must set
+record KnownPeer(String name, Address host, String peerUrl, List<Url> clients) {
     static KnownPeer of(Member member) {
         var name = Address.isValid(member.name()) ? member.name() : member.id().hex();
-        return new KnownPeer(name, member.peerUrls().getFirst(), member.clientUrls());
+        var url = member.peerUrls().getFirst();
+        return new KnownPeer(name, url.address(), url.toString(), member.clientUrls());
     }
 
-    Address host() {
-        return peerUrl.address();
+    private static KnownPeer at(Address host) {
+        var inUrl = host.value().contains(":") ? "[" + host + "]" : host.value();
+        return new KnownPeer(host.value(), host, "$PEER_SCHEME://" + inUrl + ":$PEER_PORT", List.of());
     }
 
     boolean isNamed(String word) {
         return name.equals(word)
-                || peerUrl.host().equals(word)
+                || host.value().equals(word)
                 || clients.stream().anyMatch(url -> url.host().equals(word));
     }
 
@@ -30,7 +34,7 @@ record KnownPeer(String name, Url peerUrl, List<Url> clients) {
         return voters.isEmpty()
                 ? seen.endpoints().stream()
                         .map(EndpointView::endpoint)
-                        .map(url -> new KnownPeer(url.host(), new Url(url.scheme(), url.host(), 2380), List.of()))
+                        .map(url -> at(url.address()))
                         .distinct()
                         .toList()
                 : voters.stream().map(KnownPeer::of).toList();

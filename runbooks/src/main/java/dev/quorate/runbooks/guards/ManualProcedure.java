@@ -329,7 +329,10 @@ public final class ManualProcedure {
                                 : warnings.all().stream()
                                         .map(Remark::text)
                                         .collect(Collectors.joining("\n", "\n", "\n"))),
-                (voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
+                (voters.isEmpty()
+                                ? "No member tells me the peer URLs, so take their scheme and port from"
+                                        + " listen-peer-urls in etcd's settings. "
+                                : "")
                         + "If the tool does not know --bump-revision, leave out both that flag and"
                         + " --mark-compacted, and restart all clients afterwards.");
     }

@@ -18,6 +18,9 @@ final class ManualShellCommands {
     static final String DOWN = "down";
     static final String UP = "up";
 
+    /// etcd rejects these values, so a restore cannot store them by mistake.
+    static final List<String> PEER_PLACEHOLDERS = List.of("PEER_SCHEME=http-or-https", "PEER_PORT=NUMBER");
+
     /// Without data, a start could found an empty cluster.
     static final List<String> START_IF_HAS_DATA = List.of("ls $DATA/member/snap/db", UP);
 
@@ -54,6 +57,9 @@ final class ManualShellCommands {
         var unit = unitOf(kind);
         var needsTool = later.stream().anyMatch(line -> line.contains("tool etcd"));
         var lines = new ArrayList<>(List.of("DATA=" + data));
+        if (later.stream().anyMatch(line -> line.contains("$PEER_SCHEME"))) {
+            lines.addAll(PEER_PLACEHOLDERS);
+        }
         lines.addAll(
                 switch (kind) {
                     case KUBEADM -> List.of("pod() { " + UnitCommands.FIND_MANIFEST + "; }");

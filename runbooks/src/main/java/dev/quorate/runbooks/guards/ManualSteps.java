@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.finding.Cure;
@@ -87,10 +88,16 @@ final class ManualSteps {
     private Cure define(Launch.Kind kind) {
         var data = launch.flatMap(Launch::dataDirectory).orElse(USUAL_DATA_DIRECTORY);
         var lines = ManualShellCommands.define(kind, data, tls, listLines(kind));
-        var values = switch (kind) {
-            case KUBEADM -> "DATA";
-            case UNIT -> lines.contains("KEY=FILE") ? "DATA, UNIT and each FILE" : "DATA and UNIT";
-        };
+        var values = new ArrayList<>(List.of("DATA"));
+        if (lines.containsAll(ManualShellCommands.PEER_PLACEHOLDERS)) {
+            values.addAll(List.of("PEER_SCHEME", "PEER_PORT"));
+        }
+        if (kind == Launch.Kind.UNIT) {
+            values.add("UNIT");
+        }
+        if (lines.contains("KEY=FILE")) {
+            values.add("each FILE");
+        }
         var stopped = switch (kind) {
             case KUBEADM -> "kubelet";
             case UNIT -> "etcd";
@@ -99,7 +106,7 @@ final class ManualSteps {
                 "On each host named below, open a root shell and keep it. This block defines what the later steps"
                         + " use, and lists the units that depend on " + stopped + ". Those after RequiredBy keep"
                         + " running. Those after BoundBy stop with " + stopped + ", so start them again once it runs."
-                        + " Correct " + values + " for that host, and paste the block:",
+                        + " Correct " + Amounts.list(values) + " for that host, and paste the block:",
                 lines);
     }
 

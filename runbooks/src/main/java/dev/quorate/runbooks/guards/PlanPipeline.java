@@ -19,6 +19,7 @@ import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.ObservedVersions;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -113,6 +114,10 @@ public final class PlanPipeline {
             return joining instanceof Plan whole ? whole.remarking(start.remarks()) : joining;
         });
         return HostGuards.requireVersion(
-                now.version(), EtcdHost.of(place.host()).stream().toList(), refusals, now.seen(), planned);
+                StartingVersion.of(now.version()),
+                EtcdHost.of(place.host()).stream().toList(),
+                refusals,
+                now.seen(),
+                planned);
     }
 }

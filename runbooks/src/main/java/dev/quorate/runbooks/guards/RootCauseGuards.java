@@ -16,6 +16,7 @@ import dev.quorate.core.settings.ShellWords;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.WrapperScriptGuards;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     public Optional<Refusal> checkHost(EtcdHost place) {
         return checkFindings(place.address())
                 .or(() -> refuseTwoOwners(place))
-                .or(() -> new ContainerGuards(refusals, place).findRefusal())
+                .or(() -> new ContainerGuards(refusals, place, StartingVersion.on(place.address(), seen)).findRefusal())
                 .or(() -> new WrapperScriptGuards(refusals, place).refuseBootstrapFlag());
     }
 

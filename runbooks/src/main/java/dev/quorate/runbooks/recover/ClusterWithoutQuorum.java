@@ -15,14 +15,18 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
@@ -30,10 +34,11 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.ObservedVersions;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -43,10 +48,6 @@ import java.util.stream.Stream;
 /// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
 /// and on those that hold one of its logs. A member list says which of them vote, where one is known.
 public final class ClusterWithoutQuorum {
-    private static final int PEER_PORT = 2380;
-
-    /// Hosts in a peer URL that other members cannot reach. A restored v2 backup advertises such a URL.
-    private static final Set<String> UNROUTABLE_HOSTS = Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
     private final ClusterState seen;
 
@@ -348,14 +349,33 @@ public final class ClusterWithoutQuorum {
                 : seen.lastMemberList().stream().filter(Member::voter).toList();
     }
 
-    /// Returns the peer URL that the settings advertise, even if it uses a name: certificates may allow nothing else.
-    /// Falls back to etcd's default peer port on the host.
-    public Url peerUrl(Launcher place) {
-        var scheme = seen.endpoints().getFirst().endpoint().scheme();
-        return place.setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
-                .flatMap(urls -> Url.parse(urls.split(",", 2)[0]))
-                .filter(url -> !UNROUTABLE_HOSTS.contains(url.host()))
-                .orElseGet(() -> new Url(scheme, place.address().value(), PEER_PORT));
+    /// The URL that a rebuild writes into the member list. Call it only after `refuseUnknownPeerUrl`.
+    Url peerUrl(Launcher place) {
+        return new PeerUrlFinder(place.address(), seen).find().orElseThrow();
+    }
+
+    Optional<Refusal> refuseUnknownPeerUrl(RefusalFactory refusals) {
+        var unknown = usableHosts().stream()
+                .map(Launcher::address)
+                .filter(host -> new PeerUrlFinder(host, seen).find().isEmpty())
+                .toList();
+        var edits = unknown.stream()
+                .limit(isStatefulSet() ? 1 : unknown.size())
+                .map(host -> HostSettings.of(host, seen)
+                        .setOutsideScript(PeerUrlFinder.LISTEN_FLAG, "URL")
+                        .toSentence(host))
+                .collect(Collectors.joining(" "));
+        return refusals.refuseIf(
+                !unknown.isEmpty(),
+                RefusalCode.HOST_NOT_READY,
+                "I cannot find the peer URL of " + Amounts.list(unknown) + " in a member list or in etcd's settings.",
+                Remedy.beforeAskingAgain(
+                        edits + " URL is where etcd has listened for its peers so far, which it logs at each start."));
+    }
+
+    /// Names the host's seat for a start from its own data, where etcd takes its peer URL from that data.
+    public Url seatKey(Address host) {
+        return new PeerUrlFinder(host, seen).seatKey();
     }
 
     /// Returns the voters' seats; without a quorum none is healthy. Without a member list, the hosts stand in for it.
@@ -390,23 +410,20 @@ public final class ClusterWithoutQuorum {
         var url = survivors().stream()
                 .filter(one -> one.log().member().equals(member.id()))
                 .findFirst()
-                .map(one -> peerUrl(one.place()))
+                .map(one -> seatKey(one.address()))
                 .orElseGet(() -> member.peerUrls().getFirst());
         var healthy = seen.health() instanceof ClusterHealth.Clear health && health.healthy(member);
         return new Arithmetic.Seat(member.id(), url, url.host(), true, healthy);
     }
 
     private Arithmetic.Seat seatOf(Address address) {
-        var place = usableHosts().stream()
-                .filter(one -> one.address().equals(address))
-                .findFirst();
+
         var id = seen.wal(address).map(HostView.WalIdentity::member);
-        var url = place.map(this::peerUrl)
-                .orElseGet(() -> new Url(seen.endpoints().getFirst().endpoint().scheme(), address.value(), PEER_PORT));
+
         var serves = seen.answered().stream()
                 .anyMatch(view ->
                         view.endpoint().address().equals(address) && view.reading() instanceof EndpointView.Current);
-        return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), url, address.value(), true, serves);
+        return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), seatKey(address), address.value(), true, serves);
     }
 
     /// The versions of the members that answer, and of what is installed on the hosts.
@@ -417,6 +434,11 @@ public final class ClusterWithoutQuorum {
                         .flatMap(HostView.Facts::etcdVersion)
                         .ifPresent(version -> versions.putIfAbsent(address.value(), version)));
         return new ObservedVersions(versions);
+    }
+
+    /// The data of etcd 2 has no database that tells its version, so there the other hosts do.
+    StartingVersion versionOn(Address host) {
+        return generation() == Generation.V2 ? StartingVersion.of(versions().oldest()) : StartingVersion.on(host, seen);
     }
 
     /// The generation of etcd to recover. Unknown hosts count as etcd 3.

@@ -32,6 +32,7 @@ import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.LoneStart;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         if (!chosen.canStartAlone(cluster.seen())) {
             return new DatabaseRestorePlanner(ask, cluster, refusals, chosen).plan(stopSteps());
         }
-        var refusal = checkDiskSpace();
+        if (findVersion().isEmpty()) {
+            return new RecoveryGuards(refusals, cluster)
+                    .refuseUnknownVersion(chosen.place().asHost().orElseThrow());
+        }
+        var refusal = cluster.refuseUnknownPeerUrl(refusals).or(this::checkDiskSpace);
         var withSnapshot = ForceNewClusterSteps.needsSnapshot(cluster, chosen);
         var replay = isEtcd2() || withSnapshot
                 ? RaftLogReplay.NONE
@@ -62,7 +67,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         .planLoneStart(
                                 cluster.seen(), refusals, cluster.peerUrl(chosen.place()), withSnapshot, withJoins);
         return HostGuards.requireVersion(
-                version(), ClusterWithoutQuorum.machinesAmong(otherHosts()), refusals, cluster.seen(), planned);
+                knownVersion(), ClusterWithoutQuorum.machinesAmong(otherHosts()), refusals, cluster.seen(), planned);
     }
 
     private List<Launcher> otherHosts() {
@@ -111,7 +116,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),
                 ask,
                 chosen.log().cluster(),
-                chosen.place().showsVersion() ? version().toString() : "unknown",
+                knownVersion().describe(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeatsWith(chosen),
@@ -311,14 +316,13 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         }
         if (!version().hasLearners() && !otherHosts().isEmpty()) {
             remarks.add("Writes pause from the moment the second member is added until it has started, because etcd "
-                    + version() + " has no learners. I prepare its host first to keep that pause short.");
+                    + knownVersion().describe()
+                    + " has no learners. I prepare its host first to keep that pause short.");
         }
         if (!cluster.seen().lineage().clients().kubernetes()) {
             remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
         }
-        if (chosen.place().showsVersion()) {
-            remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
-        }
+        remarks.addAll(VersionHazards.remarks(knownVersion().release().stream().toList(), steps));
         remarks.addAll(volumes().remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
@@ -386,9 +390,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private Optional<String> panicWarning() {
-        return chosen.place()
-                .facts()
-                .etcdVersion()
+        return knownVersion()
+                .release()
                 .filter(installed -> !installed.isForcedDespiteLearners())
                 .map(installed -> "etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
                         + VersionEffect.LONE_START_PANICS.source() + "): "
@@ -416,8 +419,16 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return cluster.generation() == Generation.V2;
     }
 
+    private StartingVersion knownVersion() {
+        return cluster.versionOn(chosenHost());
+    }
+
+    private Optional<Version> findVersion() {
+        return isEtcd2() ? knownVersion().release() : chosen.place().rebuildVersion(cluster.seen());
+    }
+
     private Version version() {
-        return isEtcd2() ? cluster.versions().oldest() : chosen.place().version();
+        return findVersion().orElseThrow();
     }
 
     private Address chosenHost() {

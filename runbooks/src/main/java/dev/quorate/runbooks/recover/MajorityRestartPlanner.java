@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -58,7 +57,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 "start all members of " + ask.cluster() + " that have their data",
                 ask,
                 survivors.getFirst().log().cluster(),
-                version(survivors).toString(),
+                cluster.versionOn(survivors.getFirst().address()).describe(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
@@ -148,7 +147,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                         + (cluster.seen().facts(address).isPresent() ? "replace" : "remove") + " member " + address
                         + "`."));
         if (cluster.generation() == Generation.V2) {
-            remarks.add("The hosts have etcd " + version(survivors)
+            remarks.add("The hosts have etcd " + cluster.versions().oldest()
                     + ", so I check health with a quorum read over the v2 API.");
         }
         remarks.addAll(cluster.remarks());
@@ -194,16 +193,10 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         return new StartSafety(cluster.seen(), start).defect();
     }
 
-    private Version version(List<SurvivingMember> survivors) {
-        return cluster.generation() == Generation.V2
-                ? cluster.versions().oldest()
-                : survivors.getFirst().place().version();
-    }
-
     /// The step itself is harmless, but the guards need the risk DISASTER for work on a cluster without quorum.
     private Step startStep(EtcdHost place, Check before) {
         var runs = new HostCheck.Runs(place.address(), place.unit().name());
-        return HostSteps.startEtcd(place, cluster.peerUrl(place.launcher()), Risk.DISASTER, before, runs, 60);
+        return HostSteps.startEtcd(place, cluster.seatKey(place.address()), Risk.DISASTER, before, runs, 60);
     }
 
     /// Pods get no joint start, because Kubernetes makes that by itself.

@@ -34,6 +34,7 @@ import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.PodRestoreSteps;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.SystemdLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Instant;
@@ -70,7 +71,8 @@ record NewClusterSteps(
     /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore. `plan` also gets the
     /// steps by which the other pods join.
     Planned plan(RefusalFactory refusals, BiFunction<Genesis, List<Step>, Plan> plan) {
-        var planned = findRefusal(refusals)
+        var planned = cluster.refuseUnknownPeerUrl(refusals)
+                .or(() -> findRefusal(refusals))
                 .<Planned>map(refusal -> refusal)
                 .or(() -> Genesis.of(clusterToken(), founders()).map(genesis -> planJoins(refusals, genesis, plan)))
                 .orElseGet(() -> refusals.refuse(
@@ -80,10 +82,14 @@ record NewClusterSteps(
         return HostGuards.requireVersion(version(), machines(), refusals, cluster.seen(), planned);
     }
 
-    /// Adding a member takes a login.
+    /// Only pods join. Adding a member takes a login.
     private Planned planJoins(RefusalFactory refusals, Genesis genesis, BiFunction<Genesis, List<Step>, Plan> plan) {
+        if (!cluster.isStatefulSet()) {
+            return plan.apply(genesis, List.of());
+        }
         var first = places.getFirst();
-        var rejoin = new RejoinPlanner(ask, cluster, first, walIdentity(first, genesis), version(), RaftLogReplay.NONE);
+        var version = first.rebuildVersion(cluster.seen()).orElseThrow();
+        var rejoin = new RejoinPlanner(ask, cluster, first, walIdentity(first, genesis), version, RaftLogReplay.NONE);
         return rejoin.plan(
                 refusals,
                 source.admitsBot() ? otherPods() : List.of(),
@@ -167,9 +173,13 @@ record NewClusterSteps(
                 Remark.Kind.DETAIL,
                 "The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                         + ". You do not need to change `cluster-id` in my configuration.");
-        if (places.getFirst().showsVersion()
-                && cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
-            remarks.add("The cluster will run etcd " + VersionStep.line(version())
+        var release = version().release();
+        if (release.isPresent()
+                && cluster.seen()
+                        .clusterVersion()
+                        .filter(release.get()::sameMinor)
+                        .isEmpty()) {
+            remarks.add("The cluster will run etcd " + VersionStep.line(release.get())
                     + ", the version that is installed on its hosts."
                     + " You cannot go back to an older etcd afterwards.");
         }
@@ -366,15 +376,20 @@ record NewClusterSteps(
     }
 
     String describeVersion() {
-        return places.getFirst().showsVersion() ? version().toString() : "unknown";
+        return version().describe();
     }
 
-    private Version version() {
-        return places.stream().map(Launcher::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
+    /// The oldest release that a founder shows. A restore takes the same steps for each, so it may be unknown.
+    private StartingVersion version() {
+        return places.stream()
+                .flatMap(place -> cluster.versionOn(place.address()).release().stream())
+                .min(Version::compareTo)
+                .map(StartingVersion::of)
+                .orElseGet(() -> cluster.versionOn(places.getFirst().address()));
     }
 
     private RevisionBump revisionBump() {
-        return new RevisionBump(cluster, places, source, version());
+        return new RevisionBump(cluster, places, source);
     }
 
     /// Names the id that is replaced, even if it is an earlier one or not on record yet.

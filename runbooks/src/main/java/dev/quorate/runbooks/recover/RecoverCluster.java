@@ -338,7 +338,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                         + " each other. Nothing is lost yet.",
                 adviseHealthCheck(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
                         + started.getFirst().supervisor().name()
-                        + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
+                        + "`) and fix the cause: a bad flag, an expired certificate, a closed peer port, or"
                         + " clock skew. Delete nothing. If you cannot fix one of them, ask `stop member`"
                         + " for each of them, and then ask again. Then I can compare their data.");
     }

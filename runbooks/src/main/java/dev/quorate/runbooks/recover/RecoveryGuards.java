@@ -2,9 +2,11 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.RebuildObstacles;
@@ -29,7 +31,6 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .or(() -> refuseWrongLostHost(lost))
                 .or(this::refuseUnstoppable)
                 .or(() -> refusals.refuseMixedMajors(cluster.versions()))
-                .or(this::refuseUnknownVersion)
                 .or(this::checkUnits)
                 .or(this::checkPods)
                 .or(this::refuseParkedManifest)
@@ -143,7 +144,9 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.checkClientPort(cluster.seen().endpoints()))
-                .or(() -> guards.checkUnitRunsMember(cluster.peerUrl(place.launcher())));
+                .or(() -> new PeerUrlFinder(place.address(), cluster.seen())
+                        .find()
+                        .flatMap(guards::checkUnitRunsMember));
     }
 
     /// kubelet would start, and etcd would not.
@@ -168,22 +171,19 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                         Remedy.beforeAskingAgain("Make its host reachable for me (see `health`), or switch it off.")));
     }
 
-    /// Refuses an etcd 2 unit whose program does not report its version. The steps for one generation would fail on
-    /// the other, and only after the point of no return.
-    private Optional<Refusal> refuseUnknownVersion() {
-        return cluster.versions().seen().isEmpty()
-                ? cluster.survivors().stream()
-                        .flatMap(one -> one.place().asHost().stream())
-                        .filter(place -> place.unit().name().equals("etcd2.service"))
-                        .findFirst()
-                        .map(place -> refusals.refuse(
-                                RefusalCode.HOST_NOT_READY,
-                                "No member answers, and I cannot tell which version of etcd the unit "
-                                        + place.unit().name() + " on " + place.address()
-                                        + " would start. etcd 2 and 3 are recovered in different ways.",
-                                Remedy.beforeAskingAgain(
-                                        "Make sure that its binary is called etcd or etcd2 and answers `--version`.")))
-                : Optional.empty();
+    /// The steps for one version would fail on another, and only after the point of no return.
+    Refusal refuseUnknownVersion(EtcdHost place) {
+        var unit = place.unit();
+        var edit = unit.supervisor() instanceof StaticPod
+                ? "give the image in " + Container.MANIFEST + " its version as the tag, as in `etcd:3.5.16-0`."
+                : "run `systemctl edit " + unit.name()
+                        + "`, and write `Environment=ETCD_IMAGE_TAG=vX.Y.Z` below `[Service]`,"
+                        + " with that version. Do not restart etcd.";
+        return refusals.refuse(
+                RefusalCode.HOST_NOT_READY,
+                "No member answers, and I cannot tell which version of etcd the unit " + unit.name() + " on "
+                        + place.address() + " would start. The steps of a recovery depend on it.",
+                Remedy.beforeAskingAgain("etcd logs its version at each start. On " + place.address() + ", " + edit));
     }
 
     private Optional<Refusal> refuseSeveralClusters() {

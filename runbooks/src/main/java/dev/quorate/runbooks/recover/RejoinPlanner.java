@@ -43,13 +43,11 @@ record RejoinPlanner(
             return whole.apply(joined).remarking(JoinSteps.remarks(joined));
         }
         var next = places.get(joined.size());
-        return next.planRejoin(
-                cluster.seen(), refusals, bootstrapSettings(next, joined), first.version(), replay, start -> {
-                    var more = new ArrayList<>(joined);
-                    more.add(new JoinSteps(
-                            next, cluster.peerUrl(next), log.cluster(), version, start, cluster.fileSuffix()));
-                    return planRemaining(refusals, places, more, whole);
-                });
+        return next.planRejoin(cluster.seen(), refusals, bootstrapSettings(next, joined), version, replay, start -> {
+            var more = new ArrayList<>(joined);
+            more.add(new JoinSteps(next, cluster.peerUrl(next), log.cluster(), version, start, cluster.fileSuffix()));
+            return planRemaining(refusals, places, more, whole);
+        });
     }
 
     /// The first member is named by its id, and those that have `joined` by their addresses, because their new ids are

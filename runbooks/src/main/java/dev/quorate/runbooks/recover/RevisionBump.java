@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.Launcher;
+import dev.quorate.runbooks.steps.PodLauncher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +16,7 @@ import java.util.stream.Stream;
 
 /// How far a restore lets revisions jump: beyond every revision that a client can have seen. A client that meets a
 /// lower one keeps its cache and misses all changes, without an error.
-///
-/// - `etcd`: stands in for a restore tool that does not tell its version
-record RevisionBump(
-        ClusterWithoutQuorum cluster, List<Launcher> founders, NewClusterSteps.RestoreSource source, Version etcd) {
+record RevisionBump(ClusterWithoutQuorum cluster, List<Launcher> founders, NewClusterSteps.RestoreSource source) {
     /// For writes that nobody saw, for each week since the source was written: 1,650 a second.
     private static final long WEEKLY_MARGIN = 1_000_000_000;
 
@@ -55,19 +53,33 @@ record RevisionBump(
     }
 
     private String explainNoBump(Launcher place) {
+        var known = findToolVersion(place);
+        if (known.isEmpty()) {
+            return "I cannot tell the version of " + place.restoreTool().orElseThrow() + " on " + place.address()
+                    + ", so I do not ask it to raise the revision.";
+        }
         var facts = place.facts();
         var row = VersionEffect.RESTORE_KEEPS_REVISIONS;
         return facts.restorerVersion()
                         .map(version -> place.restoreTool().orElseThrow() + " " + version + " on " + place.address())
-                        .orElse("etcd " + etcd)
+                        .orElse("etcd " + cluster.versionOn(place.address()).describe())
                 + " " + row.effect() + "; " + row.remedy() + ".";
     }
 
-    /// The tool's own version decides; it may be older or newer than etcd.
     private Optional<Launcher> findHostWithOldTool() {
         return founders.stream()
-                .filter(place -> !place.facts().restorerVersion().orElse(etcd).bumpsRevisions())
+                .filter(place ->
+                        findToolVersion(place).filter(Version::bumpsRevisions).isEmpty())
                 .findFirst();
+    }
+
+    /// The tool's own version decides; it may be older or newer than etcd. One that came with etcd, as in an image, has
+    /// etcd's.
+    private Optional<Version> findToolVersion(Launcher place) {
+        var beside = place instanceof PodLauncher
+                ? place.rebuildVersion(cluster.seen())
+                : place.facts().etcdVersion();
+        return place.facts().restorerVersion().or(() -> beside);
     }
 
     private long highestRevision() {

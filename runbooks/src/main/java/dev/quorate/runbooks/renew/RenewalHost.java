@@ -20,6 +20,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Duration;
 import java.util.List;
@@ -143,11 +144,14 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     /// etcd reads its files at each handshake since 3.2.19 and 3.3.4. A port that shows another certificate than its
     /// file has does not see that file, as in a container whose folder was replaced.
     boolean needsRestart() {
-        var rereads = place.version().isAtLeast(3, 3, 4)
-                || (place.version().isAtLeast(3, 2, 19) && !place.version().isAtLeast(3, 3, 0));
+        var isKnownOld = StartingVersion.on(address(), seen)
+                .atLeast()
+                .filter(version ->
+                        version.isAtLeast(3, 3, 0) ? !version.isAtLeast(3, 3, 4) : !version.isAtLeast(3, 2, 19))
+                .isPresent();
         return place.unit().running()
                 && !staysUnrenewed()
-                && (!found.portsWithOldCertificate().isEmpty() || (getsNewFiles() && !rereads));
+                && (!found.portsWithOldCertificate().isEmpty() || (getsNewFiles() && isKnownOld));
     }
 
     /// Returns the folder, if etcd uses the files that kubeadm makes and no others.

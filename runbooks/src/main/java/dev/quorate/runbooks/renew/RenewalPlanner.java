@@ -20,6 +20,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import dev.quorate.runbooks.steps.StartingVersion;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 "renew certificates in " + ask.cluster(),
                 ask,
                 cluster,
-                version().toString(),
+                describeVersion(),
                 seen.at(),
                 seen.fingerprint(),
                 members,
@@ -199,10 +200,11 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
         return after;
     }
 
-    private Version version() {
+    private String describeVersion() {
         return seen.answered().stream()
                 .map(view -> view.status().version())
                 .min(Version::compareTo)
-                .orElseGet(() -> hosts.getFirst().place().version());
+                .map(Version::toString)
+                .orElseGet(StartingVersion.on(hosts.getFirst().address(), seen)::describe);
     }
 }

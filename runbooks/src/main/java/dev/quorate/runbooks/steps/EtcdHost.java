@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Planned;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -82,7 +81,8 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     }
 
     /// Returns the user that the data has to belong to. The directory's owner wins over a unit that runs as root,
-    /// because a wrapper may drop privileges.
+    /// because a wrapper may drop privileges. Flatcar's does, to `ETCD_USER`. Without `User=`,
+    /// systemd starts as root.
     public String dataOwner() {
         if (!wrongDataOwners().isEmpty()) {
             return unit.user();
@@ -90,13 +90,15 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         return dataFacts()
                 .map(HostView.DataDirectory::owner)
                 .filter(owner -> !owner.isEmpty())
-                .or(() -> Optional.of(unit.user()).filter(user -> !user.isEmpty()))
+                .or(() -> Optional.of(unit.user()).filter(user -> !user.matches("|root")))
+                .or(this::findWrapperUser)
                 .orElse("root");
     }
 
-    /// The version of the program that would be started; where it cannot be told, the oldest that we know.
-    public Version version() {
-        return host.facts().etcdVersion().orElse(new Version(3, 4, 0));
+    private Optional<String> findWrapperUser() {
+        return unit.script().endsWith("/etcd-wrapper")
+                ? Optional.ofNullable(unit.environment().get("ETCD_USER"))
+                : Optional.empty();
     }
 
     /// Whether an undo should start etcd here again: it runs or systemd keeps restarting it, and it has data. A unit

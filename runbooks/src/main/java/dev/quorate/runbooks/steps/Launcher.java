@@ -84,18 +84,10 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     /// Holds while etcd is stopped, and cannot start by itself.
     Check stoppedCheck();
 
-    /// A setting of etcd's usual start, named by its variable.
-    Optional<String> setting(String variable);
-
     long quota();
 
-    /// The version of etcd that would start.
-    Version version();
-
-    /// False if `version` is only a guess that no card may show.
-    default boolean showsVersion() {
-        return true;
-    }
+    /// The version for which a recovery or a restore is planned here; empty if nothing tells it.
+    Optional<Version> rebuildVersion(ClusterState seen);
 
     /// The program that restores a snapshot here.
     Optional<String> restoreTool();

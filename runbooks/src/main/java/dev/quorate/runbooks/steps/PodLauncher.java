@@ -49,9 +49,9 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     /// Enough to schedule a pod, and to provide and attach its volume.
     private static final int POD_SECONDS = 300;
 
-    /// For an image with a tag such as `latest`, while no member answers. If its tool is older, a restore halts while
-    /// it can still be undone.
-    private static final Version RECENT_VERSION = new Version(3, 6, 0);
+    /// What a rebuild requires of an image with a tag such as `latest`, while no member answers. The run tries the
+    /// restore tool, or reads the survivor's version from its volume, before it moves any data.
+    private static final Version REQUIRED_VERSION = new Version(3, 6, 0);
 
     @Override
     public HostView.Reached host() {
@@ -299,36 +299,20 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     }
 
     @Override
-    public Optional<String> setting(String variable) {
-        return pod.facts().template().setting(variable);
-    }
-
-    @Override
     public long quota() {
         return MemberQuota.forHost(address(), pod.host().seen(), Set.of()).bytes();
     }
 
     @Override
-    public Version version() {
-        return findVersion().orElse(RECENT_VERSION);
-    }
-
-    @Override
-    public boolean showsVersion() {
-        return findVersion().isPresent();
-    }
-
-    /// An image's tag need not be etcd's version, so an answer of any pod comes first.
-    private Optional<Version> findVersion() {
-        return pod.host().seen().answered().stream()
-                .map(view -> view.status().version())
-                .min(Version::compareTo)
-                .or(facts()::etcdVersion);
+    public Optional<Version> rebuildVersion(ClusterState seen) {
+        var known = StartingVersion.on(address(), seen);
+        var older = known.minor().filter(stored -> !stored.hasEtcdutl());
+        return Optional.of(known.release().or(() -> older).orElse(REQUIRED_VERSION));
     }
 
     @Override
     public Optional<String> restoreTool() {
-        return Optional.of(version().hasEtcdutl() ? "etcdutl" : "etcdctl");
+        return rebuildVersion(pod.host().seen()).map(version -> version.hasEtcdutl() ? "etcdutl" : "etcdctl");
     }
 
     @Override

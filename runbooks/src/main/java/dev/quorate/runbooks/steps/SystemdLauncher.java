@@ -157,18 +157,13 @@ public sealed interface SystemdLauncher extends Launcher permits UnitLauncher, S
     }
 
     @Override
-    default Optional<String> setting(String variable) {
-        return place().unit().setting(variable);
-    }
-
-    @Override
     default long quota() {
         return place().unit().quota();
     }
 
     @Override
-    default Version version() {
-        return place().version();
+    default Optional<Version> rebuildVersion(ClusterState seen) {
+        return StartingVersion.on(address(), seen).atLeast();
     }
 
     @Override

@@ -231,14 +231,16 @@ last_lines() {
 # The versions of the program that would be started and of the tools, asked without rights and only if one of these
 # files is not known yet. They may differ.
 version() {
-  case ${1##*/} in etcd | etcd2) ;; *) script "$1"; return 0 ;; esac
+  [ -f "$1" ] || return 0
+  case ${1##*/} in etcd | etcd2) wrapped= ;; *) wrapped=yes ;; esac
   # kubespray gives that name to a script that starts a container.
-  if [ "$(head -c 2 -- "$1")" = '#!' ] && grep -qE '(docker|podman) run' -- "$1"; then script "$1"; return 0; fi
+  if [ -z "$wrapped" ] && [ "$(head -c 2 -- "$1")" = '#!' ] && grep -qE '(docker|podman) run' -- "$1"; then wrapped=yes; fi
+  [ -z "$wrapped" ] || script "$1"
   # shellcheck disable=SC2086  # names without blanks
   is=$boot$(stat -L --printf=.%Y.%s.%i -- "$1" $tools) || return 0
   say program "$1" stamp "$is"
   [ "$1 $is" != "$program $stamp" ] || return 0
-  say version "$(ask "$1" --version)"
+  [ -n "$wrapped" ] || say version "$(ask "$1" --version)"
   for tool in $tools; do say tool-version "$tool $(ask env ETCDCTL_API=3 "$tool" version)"; done
 }
 ask() { timeout -k 1 2 setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- "$@"; }

@@ -84,6 +84,18 @@ final class LookingAtSettingsTest {
         assertThat(facts.data().orElseThrow().owner()).isEqualTo(System.getProperty("user.name"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"run-etcd, false", "etcd, true"})
+    void the_tools_tell_their_versions_and_a_wrapper_is_never_run(String name, boolean isAsked) throws Exception {
+        var program = Files.writeString(temporary.resolve(name), "#!/bin/sh\n");
+        var call = function("script") + function("version")
+                + "ask() { echo asked; }; boot=b program= stamp= tools=/bin/sh; version \"$1\"";
+        var report = ScriptOutput.parse(shell(call, program.toString()));
+        assertThat(report.text("tool-version")).isEqualTo("/bin/sh asked");
+        assertThat(report.has("version")).isEqualTo(isAsked);
+        assertThat(report.has("script")).isEqualTo(!isAsked);
+    }
+
     private static String shell(String call, String argument) throws IOException, InterruptedException {
         var text = "set -u\nnewline='\n'\ndirectories=\n" + function("say") + function("hints")
                 + function("with_letters") + function("settings") + function("config") + function("describe") + call;

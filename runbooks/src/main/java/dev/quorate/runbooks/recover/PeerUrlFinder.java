@@ -1,0 +1,123 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The one answer to "which peer URL has this host?" for a plan that cannot rely on a quorum. The client URL says
+/// nothing about it: either side may have TLS without the other.
+record PeerUrlFinder(Address host, ClusterState seen) {
+    static final String LISTEN_FLAG = "listen-peer-urls";
+    private static final Url ETCD_DEFAULT = new Url("http", "localhost", 2380);
+
+    /// The advertised URL comes first, because a recovery also corrects an outdated member list. Names are kept,
+    /// because certificates may allow nothing else.
+    Optional<Url> find() {
+        return readUrls("initial-advertise-peer-urls").stream()
+                .filter(PeerUrlFinder::isRoutable)
+                .findFirst()
+                .or(() -> listedUrls().filter(this::isListenedFor).findFirst())
+                .or(() -> foundingUrls().filter(this::isListenedFor).findFirst())
+                .or(this::findListenUrl);
+    }
+
+    /// Identifies the host's vote in a plan's arithmetic, also if its URL is unknown. Never give this to etcd.
+    Url seatKey() {
+        return find().orElseGet(() -> onHost(ETCD_DEFAULT));
+    }
+
+    /// A stored entry without a peer URL has the client URL in its place.
+    private Stream<Url> listedUrls() {
+        return seen.lastMemberList().stream()
+                .filter(member -> member.isAt(host) && !member.peerUrls().equals(member.clientUrls()))
+                .map(Member::peerUrls)
+                .flatMap(List::stream)
+                .map(url -> isRoutable(url) ? url : onHost(url))
+                .filter(this::mayLeadHere);
+    }
+
+    /// The entries of `initial-cluster` that have its name or its address.
+    private Stream<Url> foundingUrls() {
+        var name = readSetting("name");
+        return split(readSetting("initial-cluster")).flatMap(entry -> {
+            var isOwn = name.isPresent() && entry.startsWith(name.get() + "=");
+            return Url.parse(entry.substring(entry.indexOf('=') + 1)).stream()
+                    .filter(url -> url.address().equals(host) || (isOwn && isRoutable(url) && mayLeadHere(url)));
+        });
+    }
+
+    private Optional<Url> findListenUrl() {
+        if (isListenUrlUnset()) {
+            return Optional.of(onHost(ETCD_DEFAULT));
+        }
+        var all = readUrls(LISTEN_FLAG);
+        var isBoundElsewhere = host.isIpAddress()
+                && all.stream().noneMatch(url -> url.address().equals(host));
+        return Stream.concat(all.stream().filter(PeerUrlFinder::isRoutable), all.stream())
+                .findFirst()
+                .map(url -> isBoundElsewhere && isRoutable(url) ? url : onHost(url));
+    }
+
+    /// The pods of a larger cluster cannot have worked on loopback, so their image must set the URL.
+    private boolean isListenUrlUnset() {
+        var isShown = seen.pod(host)
+                .map(pod -> seen.hosts().size() == 1 && pod.unreadConfigMaps().isEmpty())
+                .orElseGet(() ->
+                        EtcdCommand.findUnitShowing(LISTEN_FLAG, host, seen).isPresent());
+        return isShown && readSetting(LISTEN_FLAG).isEmpty();
+    }
+
+    /// A list may be older than a change to TLS or to another port. A container's port may be published as another.
+    private boolean isListenedFor(Url url) {
+        var own = readUrls(LISTEN_FLAG);
+        var isContainer = seen.unit(host).flatMap(HostView.UnitFacts::container).isPresent();
+        return own.isEmpty()
+                || own.stream()
+                        .anyMatch(
+                                one -> one.scheme().equals(url.scheme()) && (isContainer || one.port() == url.port()));
+    }
+
+    /// A list may have a former address of the host. A name may stand for any address.
+    private boolean mayLeadHere(Url url) {
+        return url.address().equals(host)
+                || !url.address().isIpAddress()
+                || readUrls(LISTEN_FLAG).stream().anyMatch(own -> own.host().equals(url.host()));
+    }
+
+    /// A host such as `$(POD_IP)` is known only at the start. The scheme and the port around it are still facts.
+    private List<Url> readUrls(String flag) {
+        return split(readSetting(flag))
+                .flatMap(text -> Url.parse(text.replaceFirst("://([^:]*[$`].*)?:(?=\\d+$)", "://0.0.0.0:")).stream())
+                .toList();
+    }
+
+    private Optional<String> readSetting(String flag) {
+        var variable = EtcdCommand.variable(flag);
+        var pod = seen.pod(host);
+        if (pod.isPresent()) {
+            var template = pod.get().template();
+            return template.flag(variable)
+                    .or(() -> Optional.ofNullable(template.environment().get(variable)));
+        }
+        return EtcdCommand.findUnitShowing(flag, host, seen).flatMap(unit -> unit.setting(variable));
+    }
+
+    private Url onHost(Url url) {
+        return new Url(url.scheme(), host.value(), url.port());
+    }
+
+    private static Stream<String> split(Optional<String> list) {
+        return list.stream().flatMap(text -> Stream.of(text.split(",", -1))).map(String::strip);
+    }
+
+    /// A restored v2 backup advertises a URL that other members cannot reach.
+    private static boolean isRoutable(Url url) {
+        return !List.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::").contains(url.host());
+    }
+}
