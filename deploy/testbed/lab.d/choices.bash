@@ -2,7 +2,7 @@
 # The lab's options. `up` sets them, and the state directory keeps them until `down`.
 
 flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm statefulset)
-charts=(etcd-io milvus bitnami-8 apisix groundhog2k cloudpirates kamaji)
+charts=(etcd-io milvus bitnami-8 apisix groundhog2k cloudpirates kamaji karmada karmada-claims)
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
@@ -36,7 +36,8 @@ choose() { # the arguments of `up`
 }
 
 choose_nodes() { # GIVEN-HOSTS
-  [[ ${choice[spare]} != 3 ]] || : "${choice[members]:=1}"
+  [[ ${choice[spare]} != 3 && ${choice[chart]} != karmada ]] || : "${choice[members]:=1}"
+  [[ ${choice[chart]} != karmada || ${choice[members]} == 1 ]] || refuse "The chart karmada has one pod; karmada-claims has three."
   [[ ${choice[members]:=3} == [13] ]] || refuse "The flavor statefulset takes --members 1 or 3, not '${choice[members]}'."
   local spare=$((4 - choice[members]))
   [[ ${1:-4} == 4 && ${choice[spare]} == [0$spare] && ${choice[static]} != no && ${choice[dns]}${choice[old-systemd]} == nono ]] \
@@ -50,6 +51,10 @@ choose_chart() {
   need_one_of chart "${charts[@]}"
   case ${choice[chart]} in
     kamaji) choice[tls]=yes ;;
+    karmada*)
+      ! has_auth || refuse "The chart ${choice[chart]} has no --auth."
+      choice[tls]=yes
+      ;;
     cloudpirates) ;;
     milvus) ! has_auth || refuse "The chart milvus has no --auth." ;;
     *) if has_tls || has_auth; then refuse "The chart ${choice[chart]} has neither --tls nor --auth."; fi ;;

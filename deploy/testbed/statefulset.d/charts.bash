@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
 # One story for each shape of `deploy/lab up --chart`. Each begins with a new cluster, which nobody has adapted to the bot.
 
-chart_stories=(chart-etcd-io chart-milvus chart-bitnami-8 chart-apisix chart-groundhog2k chart-cloudpirates chart-kamaji)
+chart_stories=(chart-etcd-io chart-milvus chart-bitnami-8 chart-apisix chart-groundhog2k chart-cloudpirates chart-kamaji
+  chart-karmada chart-karmada-claims)
 
 # The members' short names resolve only in their own namespace, and the bot is outside it.
 story_chart_etcd_io() {
@@ -66,6 +67,45 @@ story_chart_kamaji() {
   check_setup
   expect "$checked" 'OrderedReady'
   expect "$checked" 'publishNotReadyAddresses|not ready'
+}
+
+# The next pod could start empty on any of the four nodes, until the printed cure ties it to its own.
+story_chart_karmada() {
+  local before
+  allow_repairs
+  save_snapshot
+  before=$(list_pods)
+  check_setup
+  expect "$checked" 'would not work.*hostPath'
+  ! grep 'would work' <<<"$checked" || wrong 'check promises a repair that deletes the pod.'
+  expect_refusal 'restart members because of a test' data-at-risk
+  expect "$answer" hostPath
+  expect_refusal 'restore cluster from latest because of a test' unsupported-installation
+  expect "$answer" hostPath
+  diagnose
+  expect "$answer" hostPath
+  [[ $(list_pods) == "$before" ]] || wrong 'the pod was restarted.'
+  paste_lines "$(commands_for pod-data-not-durable)"
+  kubectl rollout status statefulset etcd --timeout="${wait_seconds}s" >/dev/null
+  await is_healthy
+  run_plan 'restart members'
+}
+
+# A rebuild must take the peers' scheme from the cluster, and not from the clients' URLs.
+story_chart_karmada_claims() {
+  allow_repairs
+  check_setup
+  paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
+  await check_promises_repairs
+  lab break etcd-0 damage-database >/dev/null
+  lab break etcd-2 damage-database >/dev/null
+  owed=$(count_writes)
+  await advises 'recover cluster from etcd-1'
+  rebuild "$advice"
+  await members_have_writes >>"$work/said"
+  save_snapshot
+  rebuild 'restore cluster from latest'
+  [[ $(list_members | grep -c ', http://etcd-[0-2]\.') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
 }
 
 break_by_wipe() { break_for_plan etcd-1 wipe data-wiped; }

@@ -49,6 +49,7 @@ install_for() { # STORY
   local choices=(--chart "${1#chart-}") secrets=()
   case $1 in
     chart-kamaji) choices+=(--auth) secrets=(--tls-secret etcd-client --ca-secret etcd-ca) ;;
+    chart-karmada*) secrets=(--tls-secret etcd-client) ;;
     chart-*) ;;
     rebuild-lone) choices=(--chart milvus --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-large) choices=(--chart cloudpirates --tls) secrets=(--tls-secret etcd-client) ;;

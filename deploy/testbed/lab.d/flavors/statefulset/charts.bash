@@ -8,6 +8,8 @@ patches_of_chart() {
     '') ;;
     milvus | bitnami-8) echo bitnami bitnami-8 ;;
     apisix) echo bitnami ;;
+    karmada) echo kamaji karmada host-path ;;
+    karmada-claims) echo kamaji karmada ;;
     *) echo "${choice[chart]}" ;;
   esac
 }
@@ -23,12 +25,15 @@ image_of_chart() {
 # What follows the pod's name in the members' URLs.
 member_domain() { if [[ ${choice[chart]} == etcd-io ]]; then echo etcd; else echo "$pod_domain"; fi; }
 
+peer_scheme() { if [[ ${choice[chart]} == karmada* ]]; then echo http; else scheme; fi; }
+
 # Makes what the chart's pods need besides the manifests.
 prepare_chart() {
   case ${choice[chart]} in
     milvus) load_bitnami_image start-8.sh prestop-empty.sh ;;
     bitnami-8) load_bitnami_image start-8.sh prestop-removing.sh ;;
     apisix) load_bitnami_image start-12.sh ;;
+    karmada) change label --overwrite namespace store pod-security.kubernetes.io/enforce=privileged ;;
     groundhog2k) shared_flags | as_environment | change create configmap etcd-settings --from-env-file=/dev/stdin ;;
   esac
 }
@@ -70,7 +75,7 @@ fill_in() { # FILE
   local without_tls='/# with TLS$/d' without_peers='/# with peers$/d' members
   ! has_tls || without_tls=
   ((choice[members] == 1)) || without_peers=
-  members=$(seq 0 $((choice[members] - 1)) | sed 's|.*|etcd-&=@SCHEME@://etcd-&.@DOMAIN@:2380|' | paste -sd,)
+  members=$(seq 0 $((choice[members] - 1)) | sed "s|.*|etcd-&=$(peer_scheme)://etcd-&.@DOMAIN@:2380|" | paste -sd,)
   sed -e "$without_tls" -e "$without_peers" -e "s|@MEMBERS@|$members|; s|@REPLICAS@|${choice[members]}|" \
     -e "s|@IMAGE@|$(image_of_chart)|; s|@SCHEME@|$(scheme)|g; s|@DOMAIN@|$(member_domain)|g" "$1"
 }

@@ -69,7 +69,7 @@ uninstall_statefulset() {
 }
 
 make_tls_secrets() {
-  make_certificate "$state/etcd-server" etcd "DNS:*.$pod_domain,DNS:localhost,IP:127.0.0.1" serverAuth,clientAuth
+  make_certificate "$state/etcd-server" etcd "DNS:*.$pod_domain,DNS:etcd-clients.${pod_domain#*.},DNS:localhost,IP:127.0.0.1" serverAuth,clientAuth
   make_tls_secret etcd-server "$state/etcd-server"
   if [[ ${choice[chart]} == kamaji ]]; then
     make_certificate "$state/root" root DNS:root clientAuth
