@@ -162,9 +162,10 @@ final class PlanScriptTest {
     }
 
     @Test
-    void holdsNoPodIfTheSurvivorIsEmpty() throws IOException {
+    void startsNothingIfTheSurvivorIsEmpty() throws IOException {
         assertThat(run(wipeTwo(), RECOVER, "lose")).contains("etcd-0 has no data");
-        assertThat(folder.resolve("calls")).content().doesNotContain("set image");
+        assertThat(folder.resolve("etcd-0.json")).content().doesNotContain("FORCE_NEW_CLUSTER");
+        assertThat(folder.resolve("calls")).content().doesNotContain("delete pod");
     }
 
     @ParameterizedTest

@@ -83,7 +83,7 @@ record VolumeComparisons(Plan plan, ClusterState seen, KubectlScript script) {
         return new Data(pod.name(), "$" + variable);
     }
 
-    /// It also proves that the survivor has data, while no pod is held yet.
+    /// It also proves that the survivor has data, before any data is moved.
     private void requireSpace(VolumeCheck.EnoughSpace space) {
         script.addOnce("q_room() { q_sh \"$1\" 'test $(($(stat -f -c \"%a * %S\" '$2'))) -gt '$(($3)) || { echo \"The"
                 + " volume of $1 is too full. Enlarge its claim, and ask again.\"; exit 1; }; }");
