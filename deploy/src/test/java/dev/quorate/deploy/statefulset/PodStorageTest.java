@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
@@ -181,6 +182,21 @@ final class PodStorageTest {
         assertEndsNoPod(broken.diagnose());
         assertEndsNoPod(broken.refuse("replace member etcd-1"));
         assertEndsNoPod(broken.allowRepairs().refuse("replace member etcd-1"));
+    }
+
+    @Test
+    void warnsWhoeverIsToldToEditASettingOfSuchPods() {
+        assertThat(describeEdit()).doesNotContain("lose");
+
+        mount(cluster, HOST_PATH, "/var/lib/etcd/data");
+        assertThat(describeEdit()).contains("may lose their data");
+    }
+
+    private String describeEdit() {
+        return HostSettings.of(RecordedKubernetes.addressOf(MIDDLE), cluster.observe())
+                .locate("quota-backend-bytes")
+                .set(1)
+                .describe();
     }
 
     private void assertStorage(PodStorage expected) {

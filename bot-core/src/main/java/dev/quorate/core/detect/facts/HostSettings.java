@@ -248,8 +248,7 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
     private Spot describeSearch(String name) {
         var unit = findUnit().orElse(null);
         if (unit == null) {
-            var set = view.flatMap(HostView::pod)
-                    .map(pod -> "the StatefulSet " + pod.set().name());
+            var set = view.flatMap(HostView::pod).map(HostSettings::describeTemplate);
             return new Spot(set.orElse(""), 0, false);
         }
         var files = isInScript(name) ? List.of(unit.script()) : listFiles(unit);
@@ -257,6 +256,11 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
                 ? toSpot(files.getFirst(), 0)
                 : new Spot(
                         "the settings of " + unit.name(), 0, true, Optional.of(new SettingPlace.Search(name, files)));
+    }
+
+    private static String describeTemplate(PodFacts pod) {
+        var caution = " (not yet: an edit replaces the pods, which may lose their data)";
+        return "the StatefulSet " + pod.set().name() + (pod.storage().followsPod() ? "" : caution);
     }
 
     private Spot toSpot(String file, int line) {
