@@ -103,6 +103,15 @@ final class PodRepairLinesTest {
                         && line.contains("`get`"));
     }
 
+    @Test
+    void a_rebuild_is_not_promised_if_only_the_image_knows_the_peer_url() throws InterruptedException {
+        cluster.allowRepairs().setCommand("etcd", "--data-dir=/var/lib/etcd/data");
+
+        assertThat(check(cluster))
+                .noneMatch(line -> line.contains("`restore cluster` would work"))
+                .anyMatch(line -> line.contains("cannot find the peer URL") && line.contains("ETCD_LISTEN_PEER_URLS"));
+    }
+
     private static void addObstacles(RecordedCluster cluster) {
         cluster.setHookScript(RecordedCluster.REMOVING_HOOK)
                 .addFlag("--wal-dir=/elsewhere/wal")

@@ -165,6 +165,7 @@ public final class RecordedCluster {
     public RecordedCluster useBitnami() {
         return editContainers(container ->
                         container.put("image", "docker.io/bitnami/etcd:3.6.4").remove("command"))
+                .setVariable("ETCD_LISTEN_PEER_URLS", "http://0.0.0.0:2380")
                 .setVariable("ETCD_DATA_DIR", "/var/lib/etcd/data");
     }
 
