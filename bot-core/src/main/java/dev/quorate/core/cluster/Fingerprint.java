@@ -59,14 +59,24 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     public static Fingerprint of(ClusterState state) {
+        var facts = describe(state.health());
+        state.hosts().forEach(host -> addHost(state, host, facts));
+        return new Fingerprint(facts);
+    }
+
+    /// Returns the facts of the cluster and its members, without those of the hosts.
+    public static Fingerprint ofHealth(ClusterHealth health) {
+        return new Fingerprint(describe(health));
+    }
+
+    private static TreeMap<String, String> describe(ClusterHealth health) {
         var facts = new TreeMap<String, String>();
-        switch (state.health()) {
+        switch (health) {
             case ClusterHealth.Clear clear -> addCluster(clear, facts);
             case ClusterHealth.NoQuorum _ -> facts.put("cluster", NO_QUORUM);
             case ClusterHealth.Blind(var reasons) -> facts.put("cluster", BLIND + String.join(" ", reasons));
         }
-        state.hosts().forEach(host -> addHost(state, host, facts));
-        return new Fingerprint(facts);
+        return facts;
     }
 
     /// Returns the changes from this fingerprint to the other, sorted by key.

@@ -42,6 +42,11 @@ public sealed interface Action {
         return false;
     }
 
+    /// Whether the member on the action's host has other data afterwards, or none.
+    default boolean replacesData() {
+        return false;
+    }
+
     /// Whether the action works on this host, and that host can come back with another IP address.
     default boolean mayRenumber(Address host) {
         return false;
@@ -258,6 +263,11 @@ public sealed interface Action {
     /// Rename `member` (and `proxy`) in the data directory to a sibling name. Nothing is deleted.
     record SetAside(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
+        public boolean replacesData() {
+            return true;
+        }
+
+        @Override
         public Effects effects() {
             return Effects.ofFileChange(
                     host, new Probe.MovableData(host, dataDirectory), new Probe.UnusedData(host, dataDirectory));
@@ -267,6 +277,11 @@ public sealed interface Action {
     /// Undoes SetAside: renames the data back, unless something else has taken its place.
     record PutBack(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
+        public boolean replacesData() {
+            return true;
+        }
+
+        @Override
         public Effects effects() {
             return Effects.ofFileChange(host, new Probe.MovableData(host, dataDirectory));
         }
@@ -274,6 +289,11 @@ public sealed interface Action {
 
     /// Mount what the host's own /etc/fstab, or else its mount unit, puts at this directory.
     record Mount(Address host, String directory, boolean byUnit) implements OnHost {
+        @Override
+        public boolean replacesData() {
+            return true;
+        }
+
         @Override
         public Effects effects() {
             return Effects.ofFileChange(host);
@@ -532,6 +552,11 @@ public sealed interface Action {
             implements OnHost {
         private static final String SET_ASIDE_PREFIX = "member.";
         private static final String DATABASE_SUFFIX = "/snap/db";
+
+        @Override
+        public boolean replacesData() {
+            return true;
+        }
 
         /// Returns the name of the database that `SetAside` has moved with this suffix.
         public static String databaseAside(String suffix) {

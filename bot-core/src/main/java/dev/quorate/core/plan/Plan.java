@@ -294,33 +294,34 @@ public record Plan(
         }
         return step.effects().runsUnit()
                 && makesItAnew()
-                && number < steps.size()
-                && step(number + 1).pointOfNoReturn()
-                && !step(number + 1).changes();
+                && !membersAfter(number - 1).quorum().holds()
+                && membersAfter(number).quorum().holds();
     }
 
-    /// Whether this step unmasks or starts a member that was serving until the plan stopped it for a restart. That
-    /// member's vote may be the one that the cluster lacks, so the step must not wait for the cluster.
+    /// Whether this step is on the way from the stop of a serving member to its start with the same data, or is that
+    /// start. That member's vote may be the one that the cluster lacks, so the step must not wait for the cluster.
     public boolean bringsBack(int number) {
-        return IntStream.of(number - 1, number - 2).anyMatch(stop -> stop >= 1 && number <= findRestart(stop));
+        return IntStream.range(1, Math.min(number, steps.size())).anyMatch(stop -> number <= findRestart(stop));
     }
 
-    /// Returns the step that starts the voter which this one stops, or 0. Any action in between but an unmasking could
-    /// have changed the member's data.
+    /// Returns the step that starts the voter which this one stops, or 0. The steps in between may read, and may change
+    /// that host's files other than its data.
     private int findRestart(int number) {
         var stop = step(number).effects();
-        var unmasks = number < steps.size()
-                && stop.host()
-                        .equals(step(number + 1)
-                                .action()
-                                .as(Action.UnmaskAndReload.class)
-                                .map(Action.UnmaskAndReload::host));
-        var start = number + (unmasks ? 2 : 1);
-        var isRestart = start <= steps.size()
-                && stop.quorum() instanceof Change.Stop
-                && step(start).effects().quorum() instanceof Change.Start
-                && stop.host().equals(step(start).effects().host());
-        return isRestart ? start : 0;
+        if (!(stop.quorum() instanceof Change.Stop)) {
+            return 0;
+        }
+        for (var later = number + 1; later <= steps.size(); later++) {
+            var step = step(later);
+            var isOnHost = step.effects().host().equals(stop.host());
+            if (isOnHost && step.effects().quorum() instanceof Change.Start) {
+                return later;
+            }
+            if (step.changes() && (!isOnHost || step.action().replacesData())) {
+                return 0;
+            }
+        }
+        return 0;
     }
 
     /// Whether this step compares the members' data after all changes to the cluster.

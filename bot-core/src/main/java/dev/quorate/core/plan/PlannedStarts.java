@@ -38,7 +38,7 @@ public record PlannedStarts(Plan plan) {
                     started.add(host);
                     stopped.remove(host);
                     changed.add(host);
-                } else if (swapsData(step.action())) {
+                } else if (step.action().replacesData()) {
                     changed.add(host);
                 }
             });
@@ -181,10 +181,5 @@ public record PlannedStarts(Plan plan) {
 
     private List<Step> stepsBefore(int number) {
         return plan.steps().subList(0, Math.min(number - 1, plan.steps().size()));
-    }
-
-    private static boolean swapsData(Action action) {
-        return Stream.of(Action.SetAside.class, Action.PutBack.class, Action.RestoreData.class, Action.Mount.class)
-                .anyMatch(kind -> action.as(kind).isPresent());
     }
 }

@@ -182,6 +182,11 @@ public sealed interface PodAction extends Action.OnHost {
     record AbandonVolume(PodTarget pod, String podUid, String claim, String claimUid, String volume)
             implements PodAction {
         @Override
+        public boolean replacesData() {
+            return true;
+        }
+
+        @Override
         public Effects effects() {
             var kept = new Probe.RetainedVolume(pod, volume);
             return effectsOf(this, new Change.None(), Pace.PROMPT, new Lifecycle.Untouched(), kept);

@@ -79,7 +79,7 @@ final class AdvicePlanner implements Planner {
                     Optional.empty(),
                     "nobody");
             return Optional.of(ClusterIdGuard.refuseIfForeign(
-                    StatefulSetGuard.planOrRefuse(runbook, ask, readFacts(runbook, seen)), seen));
+                    PlanFactory.planAndWalk(runbook, ask, readFacts(runbook, seen)), seen));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

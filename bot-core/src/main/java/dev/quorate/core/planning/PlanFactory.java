@@ -11,12 +11,15 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.runner.PlanWalk;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,6 +78,11 @@ public record PlanFactory(List<Runbook> runbooks) {
                         what,
                         "Its etcd is run by " + manager.word() + ", which would undo my changes.",
                         manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
+    }
+
+    /// Asks the runbook, and walks through its plan. Requests, advice and `check` all get their plans here.
+    static Planned planAndWalk(Runbook runbook, Ask ask, ClusterState seen) {
+        return PlanWalk.refuseIfItWouldHalt(StatefulSetGuard.planOrRefuse(runbook, ask, seen), seen);
     }
 
     static Optional<Distribution> findManagingDistro(Inventory cluster, ClusterState seen) {

@@ -203,7 +203,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 .findFirst()
                 .orElseThrow();
         var ask = new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody");
-        var planned = StatefulSetGuard.planOrRefuse(runbook, ask, scenario.state());
+        var planned = PlanFactory.planAndWalk(runbook, ask, scenario.state());
         return planned instanceof Plan plan
                 ? new SnapshotSpaceGuard(disk).requireSpace(plan, scenario.state())
                 : planned;

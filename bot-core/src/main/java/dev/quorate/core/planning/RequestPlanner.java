@@ -54,7 +54,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
         var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(withPast, runbook));
         var planned = ClusterIdGuard.refuseIfForeign(
                 new RestoreToolSelector(cluster.hosts())
-                        .planWithWorkingTools(state -> StatefulSetGuard.planOrRefuse(runbook, ask, state), complete),
+                        .planWithWorkingTools(state -> PlanFactory.planAndWalk(runbook, ask, state), complete),
                 withPast);
         if (planned instanceof Plan plan) {
             var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);

@@ -45,10 +45,15 @@ public final class StateDrift {
     /// Returns the differences that currently block this run's next step. The second half of a restart gives back what
     /// the first has taken, as an undo does.
     public static List<Fingerprint.Difference> findBlocking(RunProgress run, Fingerprint now) {
-        var plan = run.plan();
-        return run.mark().isUndo() || plan.bringsBack(run.mark().step())
-                ? findBlockingUndo(plan, run.begun(), run.baseline(), now)
-                : findUnexplained(plan, run.begun(), run.baseline(), now).stream()
+        return findBlocking(run.plan(), run.mark(), run.begun(), run.baseline(), now);
+    }
+
+    /// The same for a run that has not begun: `lastBegun` and `baseline` are what its progress will have at `mark`.
+    public static List<Fingerprint.Difference> findBlocking(
+            Plan plan, Mark mark, int lastBegun, Fingerprint baseline, Fingerprint now) {
+        return mark.isUndo() || plan.bringsBack(mark.step())
+                ? findBlockingUndo(plan, lastBegun, baseline, now)
+                : findUnexplained(plan, lastBegun, baseline, now).stream()
                         .filter(difference -> !isNewBoot(difference))
                         .toList();
     }

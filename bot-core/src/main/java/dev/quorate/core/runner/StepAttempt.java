@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Lineage;
@@ -91,7 +92,7 @@ record StepAttempt(Plan plan, Mark mark) {
         return checkIfSameCluster(
                 seen,
                 state -> findUnstartedUnit(state, UnitFacts::stopped)
-                        .orElseGet(() -> postcondition().on(state)));
+                        .orElseGet(() -> checkProcess(postcondition().on(state), state)));
     }
 
     /// Whether it is done, after the action has reported success.
@@ -99,7 +100,16 @@ record StepAttempt(Plan plan, Mark mark) {
         return checkIfSameCluster(
                 seen,
                 state -> findUnstartedUnit(state, unit -> unit.activeState().equals("inactive"))
-                        .orElseGet(() -> postcondition().onceConfirmed(state)));
+                        .orElseGet(() -> checkProcess(postcondition().onceConfirmed(state), state)));
+    }
+
+    private Verdict checkProcess(Verdict postcondition, ClusterState seen) {
+        if (mark.isUndo() || postcondition instanceof Verdict.Not) {
+            return postcondition;
+        }
+        return StrayProcess.findAfter(effects(), seen)
+                .map(stray -> Verdict.not(stray.describe()))
+                .orElse(postcondition);
     }
 
     private Verdict checkIfSameCluster(ClusterState seen, Function<ClusterState, Verdict> check) {
@@ -149,20 +159,28 @@ record StepAttempt(Plan plan, Mark mark) {
                                 + FindingText.firstCure(obstacle.get()).replaceFirst("\\.$", ""));
             }
         }
-        if (isExemptFromGuards() || completesStop() || bringsHostBack() || isStillApprovedOutage(seen)) {
+        var health = seen.health();
+        if (isUnguarded(health)) {
             return Optional.empty();
         }
         if (mayStopHiddenVoter(seen)) {
             return Optional.of("the cluster has a quorum with members that do not answer me, and "
                     + effects().host().orElseThrow() + " may be one of them");
         }
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return Optional.of(HealthText.explainUnclearHealth(seen));
-        }
-        var change = ResolvedCall.guardedChange(actions(seen).getFirst(), health);
+        return health instanceof ClusterHealth.Clear clear
+                ? askGuard(actions(seen).getFirst(), clear).map(objection -> withoutPeriod(objection.why()))
+                : Optional.of(HealthText.explainUnclearHealth(seen));
+    }
+
+    /// Whether the step may act in this state without a quorum and without the guard's consent.
+    boolean isUnguarded(ClusterHealth health) {
+        return isExemptFromGuards() || completesStop() || bringsHostBack() || isStillApprovedOutage(health);
+    }
+
+    Optional<Guard.Objection> askGuard(Action action, ClusterHealth.Clear health) {
+        var change = ResolvedCall.guardedChange(action, health);
         return Guard.objection(change, health.disarmed(Alarm.Kind.NOSPACE), ownPeerUrl(health))
-                .filter(objection -> !isAnnouncedOutage(objection))
-                .map(objection -> withoutPeriod(objection.why()));
+                .filter(objection -> !isAnnouncedOutage(objection));
     }
 
     private boolean isAnnouncedOutage(Guard.Objection objection) {
@@ -195,24 +213,24 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// A plan that was approved for a cluster without a quorum, or for a split one, works on hosts while that state
     /// lasts. Its own checks protect the data. After a lone start, a missing quorum is a new fault.
-    private boolean isStillApprovedOutage(ClusterState seen) {
+    private boolean isStillApprovedOutage(ClusterHealth health) {
         var hasServed = plan.steps().subList(0, mark.step() - 1).stream()
                 .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return effects().host().isPresent()
                 && !(hasServed && removesMemberOrData())
-                && !(seen.health() instanceof ClusterHealth.Clear)
-                && (isSplitWithoutQuorumOver(seen)
+                && !(health instanceof ClusterHealth.Clear)
+                && (isSplitWithoutQuorumOver(health)
                         || Objects.equals(
                                 plan.fingerprint().facts().get("cluster"),
-                                seen.fingerprint().facts().get("cluster")));
+                                Fingerprint.ofHealth(health).facts().get("cluster")));
     }
 
     /// The stop of a stray newcomer leaves the real cluster, which has no quorum until that host joins.
-    private boolean isSplitWithoutQuorumOver(ClusterState seen) {
+    private boolean isSplitWithoutQuorumOver(ClusterHealth health) {
         return plan.fingerprint().isSplit()
                 && plan.risk() != Risk.DISASTER
                 && !plan.start().quorum().holds()
-                && seen.health() instanceof ClusterHealth.NoQuorum;
+                && health instanceof ClusterHealth.NoQuorum;
     }
 
     /// Whether the step stops a member or moves its data away.

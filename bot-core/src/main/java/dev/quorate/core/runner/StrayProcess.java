@@ -1,0 +1,64 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Effects;
+import java.util.Optional;
+
+/// An etcd that answers as a host's member, although the unit or the pod that a plan controls runs none.
+///
+/// No stop and no start counts as done beside such a process. So a stop has ended the member's answers, and whatever
+/// answers after the next start is a new process.
+record StrayProcess(Address host, String supervisor, Url endpoint) {
+    /// Looks for one after an action whose own check holds.
+    static Optional<StrayProcess> findAfter(Effects effects, ClusterState seen) {
+        var hasNotStarted = effects.starts().isPresent() && isUnitDown(effects, seen);
+        return effects.stops() || hasNotStarted ? findAnswer(effects, seen) : Optional.empty();
+    }
+
+    /// Looks for one that a planned stop would not end. Only the run can tell whether it ends a container.
+    static Optional<StrayProcess> findBefore(Effects effects, ClusterState seen) {
+        var container = effects.host().flatMap(seen::unit).flatMap(HostView.UnitFacts::container);
+        return effects.stops() && container.isEmpty() && isUnitDown(effects, seen)
+                ? findAnswer(effects, seen)
+                : Optional.empty();
+    }
+
+    private static boolean isUnitDown(Effects effects, ClusterState seen) {
+        return effects.host().flatMap(seen::unit).stream().anyMatch(unit -> unit.stopped() || unit.crashLoops());
+    }
+
+    /// The id must match, because a proxy on the host answers as another member. An id that only the host's log names
+    /// counts only at that address, because a cloned disk answers with it elsewhere.
+    private static Optional<StrayProcess> findAnswer(Effects effects, ClusterState seen) {
+        var host = effects.host().orElseThrow();
+        var member = effects.quorum() instanceof Change.Stop(var id)
+                ? Optional.of(id)
+                : seen.wal(host).map(HostView.WalIdentity::member);
+        return seen.answered().stream()
+                .filter(view -> member.equals(Optional.of(view.status().memberId())))
+                .filter(view -> effects.quorum() instanceof Change.Stop
+                        || view.endpoint().address().equals(host))
+                .findFirst()
+                .flatMap(view -> seen.supervisor(host).map(own -> new StrayProcess(host, own.name(), view.endpoint())));
+    }
+
+    /// Returns a clause.
+    String describe() {
+        return "etcd answers at " + endpoint + ", but " + supervisor + " on " + host
+                + " is not running. That process was started in another way, so I cannot stop it";
+    }
+
+    Remedy toRemedy() {
+        return Remedy.byHand("Find the process on " + host + " with `sudo ss -ltnp 'sport = :" + endpoint.port()
+                + "'`, and check that it uses the data directory of " + supervisor
+                + ". Ending it takes that member down,"
+                + " so check with `health` that the cluster can lose one. Then end it, and ask "
+                + BotCommand.diagnose(host) + ".");
+    }
+}
