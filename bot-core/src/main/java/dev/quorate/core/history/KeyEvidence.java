@@ -80,6 +80,20 @@ public record KeyEvidence(
         return recent;
     }
 
+    /// Returns this evidence, or the state of the first few keys if a compaction has left no change to remember.
+    public KeyEvidence orFirstKeys(long at, KeySpace member) {
+        if (!keys.isEmpty() || !(member.readPage("00", MAX_KEYS, at) instanceof KeySpace.Lookup.Found(var page))) {
+            return this;
+        }
+        var names = page.stream()
+                .map(KeyVersion::key)
+                .filter(key -> key.length() <= MAX_KEY_LENGTH)
+                .toList();
+        return member.read(names, at) instanceof KeySpace.Lookup.Found(var first)
+                ? new KeyEvidence(at, first, new TreeMap<>(), oldest)
+                : this;
+    }
+
     /// Returns the part that takes two small reads to compare, and no search.
     public KeyEvidence abridged() {
         return new KeyEvidence(revision, keys.stream().limit(2).toList(), new TreeMap<>(), OldestKeys.NONE);

@@ -59,6 +59,16 @@ public record MarkText(String text) {
                         .collect(Collectors.joining()));
     }
 
+    /// `run` takes the place of `after`.
+    public static MarkText of(RunEvidence evidence, String run) {
+        return new MarkText(of(evidence.mark(), run).text()
+                + line("location", evidence.location().replaceAll("\\R", " ")));
+    }
+
+    public RunEvidence toRunEvidence() {
+        return new RunEvidence(toMark(), String.join(" ", only("location")));
+    }
+
     private static String line(Object... words) {
         return Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n"));
     }

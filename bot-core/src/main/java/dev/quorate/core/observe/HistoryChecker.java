@@ -252,7 +252,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     }
 
     /// Asks only the members that had a current answer, so that a silent one costs no second deadline.
-    private ClusterState observeAgain(ClusterState seen) throws InterruptedException {
+    ClusterState observeAgain(ClusterState seen) throws InterruptedException {
         var at = clock.now();
         var views = BatchRunner.mapAllInParallel(
                 seen.endpoints(),

@@ -46,7 +46,7 @@ final class HistoryMarks {
                 .filter(text -> !text.text().isEmpty() && isReadable(text, cluster));
     }
 
-    private static boolean isReadable(MarkText text, ClusterName cluster) {
+    static boolean isReadable(MarkText text, ClusterName cluster) {
         try {
             var _ = List.of(text.after(), text.toMark(), text.toLostHistory());
             return true;

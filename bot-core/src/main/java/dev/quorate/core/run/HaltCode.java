@@ -15,6 +15,8 @@ public enum HaltCode {
     ACTION_WITHOUT_EFFECT,
     /// The check after a step did not hold in time.
     VERIFICATION_FAILED,
+    /// The cluster lacks data that it had before the run, or that the source of a recovery or a restore had.
+    DATA_MISSING,
     /// A step failed before the bot was restarted. The audit record has the cause only as text.
     STEP_FAILED,
     OUTCOME_UNKNOWN,

@@ -197,7 +197,8 @@ final class PlanRunner {
                         + AbortedRunText.describeWorkAfterAbort(progress)
                         + AbortedRunText.describeHostOnlyData(seen, stopped)
                         + SetAsideDataText.describeStrandedWrites(seen)
-                        + locks);
+                        + locks
+                        + stepRunner.describeLossAfterAbort(progress, seen));
         if (isFullySelfAborted(progress)) {
             return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
         }

@@ -46,14 +46,16 @@ final class StepDecider {
 
     private final StepContext run;
     private final PreflightGate preflight;
+    private final HistoryGuard history;
     private final NotNowPauses notNowPauses;
 
     /// The wait for a step's unmet precondition. It spans several turns of the run loop.
     private Optional<PollTimer> preconditionTimer = Optional.empty();
 
-    StepDecider(StepContext run, PreflightGate preflight, NotNowPauses notNowPauses) {
+    StepDecider(StepContext run, PreflightGate preflight, HistoryGuard history, NotNowPauses notNowPauses) {
         this.run = run;
         this.preflight = preflight;
+        this.history = history;
         this.notNowPauses = notNowPauses;
     }
 
@@ -107,10 +109,16 @@ final class StepDecider {
         if (!mark.isUndo() && RebootRecovery.evaluateNextPrecondition(progress, seen) instanceof Verdict.Not unmet) {
             return onUnmetPrecondition(progress, attempt, seen, unmet);
         }
+        var readsHistory = history.isDue(progress, attempt, seen);
+        var loss = readsHistory ? history.prepare(progress, mark, seen) : Optional.<String>empty();
+        if (loss.isPresent()) {
+            return failOrVoid(progress, StepFailure.DATA_MISSING, loss.get());
+        }
         if (preflight.isDue(progress, mark)) {
             return afterPreflight(progress, seen);
         }
-        return run.isStopRequested() ? new Yield() : new Act(seen);
+        // Reading takes time, so the step begins again, with a new observation if this one has aged.
+        return readsHistory || run.isStopRequested() ? new Yield() : new Act(seen);
     }
 
     StepDecision onObjection(RunProgress progress, ClusterState seen, String why) throws InterruptedException {

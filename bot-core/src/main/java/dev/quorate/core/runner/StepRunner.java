@@ -11,11 +11,14 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.PreflightRunner;
+import dev.quorate.core.observe.RunEvidenceChecker;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.recording.RunEvidenceStore;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.PodDrift;
@@ -49,7 +52,7 @@ import java.util.function.UnaryOperator;
 ///
 /// - The intention is on disk before the action is sent, and the action is sent once. A lost answer is settled by
 ///   observing, never by repeating.
-/// - A step counts as done when its check holds, whatever the action has answered.
+/// - A step counts as done when its check holds and [HistoryGuard] misses no data, whatever the action has answered.
 /// - A `stop` takes effect between steps, or during a step that only reads. A shutdown ends any wait.
 ///
 /// [ConcurrentSteps] are intended and sent together. Their answers are then recorded and verified in the plan's order.
@@ -64,6 +67,7 @@ public final class StepRunner implements AutoCloseable {
     private final StepContext run;
     private final StepDecider decider;
     private final StartGuard startGuard;
+    private final HistoryGuard history;
     private final ActionExecutor executor;
     private final StepSender sender;
     private final JournalRecorder journal;
@@ -92,7 +96,10 @@ public final class StepRunner implements AutoCloseable {
         this.run = new StepContext(id, recorder, observer, absenceWait, clock, context.goingDown());
         this.notNowPauses = new NotNowPauses(clock);
         var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
-        this.decider = new StepDecider(run, preflight, notNowPauses);
+        this.history = new HistoryGuard(
+                new SourceReader(plan, observer, new RunEvidenceChecker(cluster.etcd(), clock), withPast),
+                new RunEvidenceStore(context.store().outbox(), plan.ask().cluster(), id));
+        this.decider = new StepDecider(run, preflight, history, notNowPauses);
         this.startGuard = new StartGuard(plan, observer, withPast, clock, run::isStopRequested);
         this.executor = new ActionExecutor(permit, ports, startGuard);
         this.sender = new StepSender(run, executor);
@@ -149,6 +156,12 @@ public final class StepRunner implements AutoCloseable {
         if (decision instanceof StepDecision.Fail || decision instanceof StepDecision.Drift) {
             journal.finishStep(mark);
         }
+        // An emptied member may answer under other ids. People then need to hear of the data, and not of those.
+        if (decision instanceof StepDecision.Fail failed
+                && history.checkAfter(run.progress(), attempt, seen).orElse(null)
+                        instanceof Verdict.Not(var why, _)) {
+            decision = new StepDecision.Fail(StepFailure.DATA_MISSING, why, failed.acted());
+        }
         return carryOut(attempt, decision);
     }
 
@@ -167,7 +180,7 @@ public final class StepRunner implements AutoCloseable {
         return switch (decision) {
             case StepDecision.Act(var seen) -> carryOut(attempt, act(attempt, seen));
             case StepDecision.Verify _ -> verify(mark);
-            case StepDecision.Verified verified -> recordVerified(mark, verified);
+            case StepDecision.Verified verified -> recordVerified(attempt, verified);
             case StepDecision.Report(var event) -> record(event);
             case StepDecision.Defer(var why, var pause) -> {
                 var outcome = record(new RunEvent.Deferred(mark, why, pause));
@@ -242,6 +255,7 @@ public final class StepRunner implements AutoCloseable {
 
     private StepOutcome redoAfterReboot(Mark mark) throws InterruptedException {
         sender.forgetEarlyAnswers();
+        history.forgetComparisons();
         journal.finishStep(mark);
         var progress = run.progress();
         return switch (rebootHandler.redoLostSteps(progress, run.absenceWait())) {
@@ -250,12 +264,21 @@ public final class StepRunner implements AutoCloseable {
         };
     }
 
-    private StepOutcome recordVerified(Mark mark, StepDecision.Verified verified) throws InterruptedException {
+    private StepOutcome recordVerified(StepAttempt attempt, StepDecision.Verified verified)
+            throws InterruptedException {
+        var mark = attempt.mark();
         var seen = verified.seen();
         if (plan.step(mark.step()).effects().starts().isPresent()) {
             notNowPauses.onMemberStarted();
         }
         journal.finishStep(mark);
+        var kept = history.checkAfter(run.progress(), attempt, seen);
+        if (kept.orElse(null) instanceof Verdict.Not(var why, _)) {
+            return carryOut(
+                    attempt,
+                    new StepDecision.Fail(
+                            StepFailure.DATA_MISSING, why, attempt.step().changes() && !verified.already()));
+        }
         var hostsRead = seen.hosts().stream()
                 .filter(host -> !host.evidence().at().isBefore(seen.at()))
                 .count();
@@ -264,7 +287,7 @@ public final class StepRunner implements AutoCloseable {
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         run.absenceWait().onStepVerified(run.progress(), seen);
         rebootHandler.resetTries();
-        var checks = Optional.of(new RunEvent.Checks(verified.isChecked(), Optional.empty()));
+        var checks = Optional.of(new RunEvent.Checks(verified.isChecked(), kept));
         return record(new RunEvent.Verified(
                 mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already(), checks));
     }
@@ -342,6 +365,10 @@ public final class StepRunner implements AutoCloseable {
             throws InterruptedException {
         return new StartLocker(progress, mayAct, run.recorder(), observer, executor, startGuard.judgeRejoins(seen))
                 .lock(seen);
+    }
+
+    String describeLossAfterAbort(RunProgress progress, ClusterState seen) throws InterruptedException {
+        return history.describeLossAfterAbort(progress, seen);
     }
 
     String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {

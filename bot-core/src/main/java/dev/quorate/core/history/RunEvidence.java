@@ -1,0 +1,30 @@
+package dev.quorate.core.history;
+
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.StoredChange;
+import java.util.Optional;
+import java.util.Set;
+
+/// The history that a run must keep: what the cluster served before it, or what its source holds.
+///
+/// - `mark`: has the term 0 if it was read from a file
+/// - `location`: where that data was, for people: `in /var/lib/etcd on 10.0.1.1`
+public record RunEvidence(HistoryMark mark, String location) {
+    /// The evidence of a database or a snapshot, whose last change may be unknown.
+    public static RunEvidence ofFile(Sighting end, Optional<StoredChange> last, String location) {
+        var keys = last.map(KeyEvidence::of).orElse(KeyEvidence.NONE);
+        return new RunEvidence(new HistoryMark(end, 0, Set.of(), keys, Optional.empty()), location);
+    }
+
+    public boolean isFromFile() {
+        return mark.term() == 0;
+    }
+
+    /// Moves on to a later mark. Unless this one `isConfirmed` to be part of it, it stays unconfirmed for good.
+    public RunEvidence renewedWith(HistoryMark later, boolean isConfirmed) {
+        var unconfirmed = isConfirmed ? mark.unconfirmed() : Optional.of(mark.sighting());
+        return new RunEvidence(
+                new HistoryMark(later.sighting(), later.term(), later.servedBy(), later.evidence(), unconfirmed),
+                location);
+    }
+}

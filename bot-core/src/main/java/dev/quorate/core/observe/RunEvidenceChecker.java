@@ -1,0 +1,129 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.history.HistoryMark;
+import dev.quorate.core.history.KeyEvidence;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Reads the [RunEvidence] of a serving cluster, and asks its members whether they still have that history.
+///
+/// Unlike [HistoryChecker], it needs no majority to object: one member that the run has started is enough.
+public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
+    /// Returns a mark of what most members serve. It has only their numbers if they do not agree on the keys.
+    public HistoryMark readMark(ClusterState seen, ClusterHealth.Clear health) throws InterruptedException {
+        var now = HistoryMark.sight(seen, health);
+        var outcome = new HistoryChecker(etcd, clock).check(HistoryMark.of(now), seen, false);
+        if (!(outcome instanceof HistoryChecker.Continues(var mark, _))) {
+            return new HistoryMark(now, health.term(), Set.of(), KeyEvidence.NONE, Optional.empty());
+        }
+        if (!mark.evidence().keys().isEmpty()) {
+            return mark;
+        }
+        var keys = seen.findHealthyVoter(health)
+                .flatMap(voter ->
+                        etcd.readKeys(voter, DEADLINE, member -> mark.evidence().orFirstKeys(now.revision(), member)))
+                .orElse(mark.evidence());
+        return new HistoryMark(now, mark.term(), mark.servedBy(), keys, Optional.empty());
+    }
+
+    /// - `started`: the hosts on which the run has started etcd
+    /// - `hasRestarted`: whether one of them was started after the mark was made
+    public Verdict check(HistoryMark mark, ClusterState observed, Set<Address> started, boolean hasRestarted)
+            throws InterruptedException {
+        // The observation may be older than the mark, or than the replay of a member's log.
+        var isSuspect = findContradiction(mark, observed).isPresent();
+        var seen = isSuspect ? new HistoryChecker(etcd, clock).observeAgain(observed) : observed;
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return findContradiction(mark, observed)
+                    .map(Verdict::never)
+                    .orElse(Verdict.unchecked("I cannot read from a quorum"));
+        }
+        var contradiction = findContradiction(mark, seen);
+        if (contradiction.isPresent()) {
+            return Verdict.never(contradiction.get());
+        }
+        var keys = compareKeys(mark, MemberData.of(seen, health), started);
+        // A lone member elects itself at each start, in a term above the one in its log.
+        if (keys instanceof Verdict.Unchecked
+                && hasRestarted
+                && health.voters().size() == 1
+                && mark.term() > 0
+                && health.term() == mark.term()) {
+            return Verdict.never("etcd has started with another Raft log than it had");
+        }
+        return keys;
+    }
+
+    private static Optional<String> findContradiction(HistoryMark mark, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.empty();
+        }
+        var then = mark.sighting();
+        if (health.revision() < then.revision()) {
+            return Optional.of("the cluster is at revision " + health.revision()
+                    + ", and its data had reached revision " + then.revision());
+        }
+        // The v2 API has no revisions, so only the log shows its writes.
+        var index = MemberData.of(seen, health).stream()
+                .mapToLong(MemberData::committed)
+                .max()
+                .orElse(0);
+        if (index > 0 && index < then.index()) {
+            return Optional.of("the cluster is at Raft index " + index + ", and had reached " + then.index());
+        }
+        return mark.findContradiction(seen, health)
+                .map(sign -> sign == HistoryBreak.Sign.OTHER_CLUSTER_ID
+                        ? "the cluster has the id " + health.id() + " instead of " + then.cluster()
+                        : "the cluster has another Raft log than it had");
+    }
+
+    private Verdict compareKeys(HistoryMark mark, List<MemberData> members, Set<Address> started)
+            throws InterruptedException {
+        var answers = BatchRunner.mapAllInParallel(members, member -> ask(member, mark.evidence()));
+        var lacking =
+                answers.stream().filter(answer -> answer.shared() == Shared.NO).toList();
+        var revision = mark.sighting().revision();
+        if (2 * lacking.size() > members.size() || lacking.stream().anyMatch(answer -> answer.isOnAny(started))) {
+            var hosts = lacking.stream()
+                    .map(answer -> answer.member().where())
+                    .sorted()
+                    .toList();
+            return Verdict.never(
+                    "the keys on " + Amounts.list(hosts) + " are not those that the data had at revision " + revision);
+        }
+        var isConfirmed = mark.unconfirmed().isEmpty()
+                && answers.stream().anyMatch(answer -> answer.shared() == Shared.YES)
+                && answers.stream().allMatch(answer -> answer.shared() == Shared.YES || !answer.isOnAny(started));
+        return isConfirmed
+                ? Verdict.holds("the cluster has its history up to revision " + revision)
+                : Verdict.unchecked("I saw no loss, but could not compare the keys");
+    }
+
+    private record Answer(Member member, Shared shared) {
+        boolean isOnAny(Set<Address> hosts) {
+            return hosts.stream().anyMatch(member::isAt);
+        }
+    }
+
+    /// A member that has just started may miss the first request.
+    private Answer ask(MemberData member, KeyEvidence evidence) {
+        Supplier<Optional<Shared>> read = () -> etcd.readKeys(member.endpoint(), DEADLINE, evidence::compareWith);
+        return new Answer(member.member(), read.get().or(read).orElse(Shared.UNKNOWN));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.history.RunEvidence;
+import dev.quorate.core.observe.RunEvidenceChecker;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.recording.RunEvidenceStore;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunProgress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Proves that a run keeps the data, whatever its runbook. It goes only by the effects of the steps.
+///
+/// The evidence is stored before the run can harm it. The cluster is compared with it after each start, again when a
+/// started member first serves as a voter, before each stop, and after the last step. Before a stop the evidence is
+/// also renewed, so that it covers what clients have written during the run.
+final class HistoryGuard {
+    private final Plan plan;
+    private final SourceReader source;
+    private final RunEvidenceChecker checker;
+    private final RunEvidenceStore store;
+
+    /// The hosts whose voters were compared since their last start. A bot that has restarted compares all again.
+    private final Set<Address> compared = new HashSet<>();
+
+    private Optional<Mark> preparedFor = Optional.empty();
+
+    HistoryGuard(SourceReader source, RunEvidenceStore store) {
+        this.plan = source.plan();
+        this.source = source;
+        this.checker = source.checker();
+        this.store = store;
+    }
+
+    /// Whether `prepare` must come before this step acts.
+    boolean isDue(RunProgress progress, StepAttempt attempt, ClusterState seen) {
+        if (attempt.mark().isUndo() || preparedFor.equals(Optional.of(attempt.mark()))) {
+            return false;
+        }
+        var evidence = store.read();
+        if (evidence.isEmpty()) {
+            return source.isDue(progress, attempt);
+        }
+        var started = progress.startedHosts().keySet();
+        var isRenewalDue = attempt.step().effects().stops() || evidence.get().isFromFile();
+        return seen.health() instanceof ClusterHealth.Clear
+                && mustBeServed(evidence.get(), started)
+                && (isRenewalDue || !compared.containsAll(findVoting(started, seen)));
+    }
+
+    /// Stores the first evidence, or checks and renews it. Returns why the step must not act, if the data is gone.
+    Optional<String> prepare(RunProgress progress, Mark mark, ClusterState seen) throws InterruptedException {
+        var known = store.read();
+        if (known.isEmpty()) {
+            source.read(seen).ifPresent(store::save);
+        } else if (seen.health() instanceof ClusterHealth.Clear health) {
+            // The new mark is read first, so that no loss between the two readings can become the evidence.
+            var later = checker.readMark(seen, health);
+            var verdict =
+                    check(known.get(), progress, seen, progress.startedHosts().keySet(), false);
+            if (verdict instanceof Verdict.Not(var why, _)) {
+                return Optional.of(why);
+            }
+            store.save(known.get().renewedWith(later, verdict instanceof Verdict.Holds));
+        }
+        preparedFor = Optional.of(mark);
+        return Optional.empty();
+    }
+
+    /// Returns whether the data is still there after this step. Empty if the step does not call for that check.
+    Optional<Verdict> checkAfter(RunProgress progress, StepAttempt attempt, ClusterState seen)
+            throws InterruptedException {
+        if (attempt.mark().isUndo()) {
+            return Optional.empty();
+        }
+        var effects = attempt.step().effects();
+        var started = new HashSet<>(progress.startedHosts().keySet());
+        if (effects.runsUnit()) {
+            started.add(effects.host().orElseThrow());
+            compared.remove(effects.host().orElseThrow());
+        }
+        var isLast = attempt.mark().step() == plan.steps().size();
+        if (!isLast && !effects.runsUnit() && compared.containsAll(findVoting(started, seen))) {
+            return Optional.empty();
+        }
+        var evidence = store.read();
+        if (evidence.isEmpty()) {
+            return isLast ? Optional.of(Verdict.unchecked("I have no record of the earlier data")) : Optional.empty();
+        }
+        var hasRestarted =
+                effects.runsUnit() && effects.host().filter(seen::isServingAt).isPresent();
+        return Optional.of(check(evidence.get(), progress, seen, started, hasRestarted));
+    }
+
+    /// Returns sentences with a leading space if the data is gone after an abort, which may have started members too.
+    /// The abort of a recovery or a restore is meant to leave its source.
+    String describeLossAfterAbort(RunProgress progress, ClusterState seen) throws InterruptedException {
+        var evidence = store.read();
+        return evidence.isPresent()
+                        && source.keepsWhatServes()
+                        && check(evidence.get(), progress, seen, Set.of(), false) instanceof Verdict.Not(var why, _)
+                ? " WARNING: " + why + ". Ask `diagnose` for the next step."
+                : "";
+    }
+
+    /// A reboot starts etcd outside of any step.
+    void forgetComparisons() {
+        compared.clear();
+    }
+
+    /// A cluster that serves before the source's first start has the data that the plan replaces.
+    private static boolean mustBeServed(RunEvidence evidence, Set<Address> started) {
+        return !evidence.isFromFile() || !started.isEmpty();
+    }
+
+    private static List<Address> findVoting(Set<Address> hosts, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? hosts.stream()
+                        .filter(host -> health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host)))
+                        .toList()
+                : List.of();
+    }
+
+    private Verdict check(
+            RunEvidence evidence, RunProgress progress, ClusterState seen, Set<Address> started, boolean hasRestarted)
+            throws InterruptedException {
+        var verdict = checker.check(evidence.mark(), seen, started, hasRestarted);
+        if (verdict instanceof Verdict.Not(var why, _)) {
+            return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
+                    + "." + describeBackups(progress) + " Delete nothing there");
+        }
+        compared.addAll(findVoting(started, seen));
+        return verdict;
+    }
+
+    /// Names the copies that the run has made of that same data.
+    private String describeBackups(RunProgress progress) {
+        var done = plan.with(plan.steps().subList(0, progress.verified()));
+        var sentences = source.keepsWhatServes()
+                ? done.actions(Action.SaveSnapshot.class)
+                        .map(save -> " I saved it as the snapshot " + save.fileName() + ".")
+                : done.actions(Action.CopyData.class)
+                        .map(copy -> " I copied it to " + copy.dataDirectory() + "/member." + copy.suffix() + " on "
+                                + copy.host() + ".");
+        return sentences.collect(Collectors.joining());
+    }
+}
