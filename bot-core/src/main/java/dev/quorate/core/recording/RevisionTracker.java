@@ -12,12 +12,15 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.history.MarkText;
+import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.observe.HistoryChecker;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,7 @@ public final class RevisionTracker {
 
     private final RevisionStore revisions;
     private final HistoryMarks marks;
+    private final Outbox outbox;
     private final ClientTracker clients;
     private final LineageReader lineages;
     private final Clock clock;
@@ -82,6 +86,7 @@ public final class RevisionTracker {
     public RevisionTracker(Store store, LineageReader lineages, Clock clock) {
         revisions = store.revisions();
         marks = new HistoryMarks(store);
+        outbox = store.outbox();
         clients = new ClientTracker(store.outbox(), clock);
         this.lineages = lineages;
         this.clock = clock;
@@ -298,7 +303,9 @@ public final class RevisionTracker {
                 .filter(text -> epoch.allows(text.after()))
                 .map(MarkText::toMark)
                 .or(() -> lastBreak.isEmpty() || isRebuilt
-                        ? findSighting(cluster.name(), replacement, lineage).map(HistoryMark::of)
+                        ? findSighting(cluster.name(), replacement, lineage)
+                                .map(HistoryMark::of)
+                                .or(() -> replacement.flatMap(run -> findMarkOfUnfinished(run, cluster.name())))
                         : Optional.empty())
                 // Whoever pins another id in the configuration has said that this is another cluster.
                 .filter(known -> lost.isPresent()
@@ -310,6 +317,15 @@ public final class RevisionTracker {
                         && !run.state().isOver())
                 .toList();
         return new Memory(lineage, mark, lost, epoch, rebuilding);
+    }
+
+    /// A recovery voids the earlier mark. If it then halts because its data is gone, only its own evidence shows that.
+    private Optional<HistoryMark> findMarkOfUnfinished(PastRun run, ClusterName cluster) {
+        return run.isDone()
+                ? Optional.empty()
+                : new RunEvidenceStore(outbox, cluster, new RunId(run.name()))
+                        .read()
+                        .map(RunEvidence::mark);
     }
 
     /// A sighting names no run, so its time decides whether it still counts. A restore sets one itself: it has

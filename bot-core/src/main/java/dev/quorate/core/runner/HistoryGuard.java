@@ -100,14 +100,18 @@ final class HistoryGuard {
         return Optional.of(check(evidence.get(), progress, seen, started, hasRestarted));
     }
 
-    /// Returns sentences with a leading space if the data is gone after an abort, which may have started members too.
-    /// The abort of a recovery or a restore is meant to leave its source.
+    /// Returns a warning if the data is gone after an abort, which may have started members too.
     String describeLossAfterAbort(RunProgress progress, ClusterState seen) throws InterruptedException {
         var evidence = store.read();
-        return evidence.isPresent()
-                        && source.keepsWhatServes()
-                        && check(evidence.get(), progress, seen, Set.of(), false) instanceof Verdict.Not(var why, _)
-                ? " WARNING: " + why + ". Ask `diagnose` for the next step."
+        // The abort of a recovery or a restore may be meant to bring back other data than that of its source.
+        var servesSource = SourceReader.hasBegunStart(progress)
+                && seen.health() instanceof ClusterHealth.Clear health
+                && health.id().equals(plan.clusterId());
+        if (evidence.isEmpty() || !(source.keepsWhatServes() || servesSource)) {
+            return "";
+        }
+        return check(evidence.get(), progress, seen, Set.of(), false) instanceof Verdict.Not(var why, _)
+                ? "WARNING: " + why + ". Before you change any member, ask `diagnose`."
                 : "";
     }
 
@@ -135,7 +139,7 @@ final class HistoryGuard {
         var verdict = checker.check(evidence.mark(), seen, started, hasRestarted);
         if (verdict instanceof Verdict.Not(var why, _)) {
             return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
-                    + "." + describeBackups(progress) + " Delete nothing there");
+                    + ". Delete nothing there" + describeBackups(progress));
         }
         compared.addAll(findVoting(started, seen));
         return verdict;
@@ -146,10 +150,10 @@ final class HistoryGuard {
         var done = plan.with(plan.steps().subList(0, progress.verified()));
         var sentences = source.keepsWhatServes()
                 ? done.actions(Action.SaveSnapshot.class)
-                        .map(save -> " I saved it as the snapshot " + save.fileName() + ".")
+                        .map(save -> ". I saved that data as the snapshot " + save.fileName())
                 : done.actions(Action.CopyData.class)
-                        .map(copy -> " I copied it to " + copy.dataDirectory() + "/member." + copy.suffix() + " on "
-                                + copy.host() + ".");
+                        .map(copy -> ". I copied that data to " + copy.dataDirectory() + "/member." + copy.suffix()
+                                + " on " + copy.host());
         return sentences.collect(Collectors.joining());
     }
 }

@@ -197,8 +197,8 @@ final class PlanRunner {
                         + AbortedRunText.describeWorkAfterAbort(progress)
                         + AbortedRunText.describeHostOnlyData(seen, stopped)
                         + SetAsideDataText.describeStrandedWrites(seen)
-                        + locks
-                        + stepRunner.describeLossAfterAbort(progress, seen));
+                        + locks,
+                stepRunner.describeLossAfterAbort(progress, seen));
         if (isFullySelfAborted(progress)) {
             return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
         }

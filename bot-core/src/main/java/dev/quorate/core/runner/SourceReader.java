@@ -36,10 +36,13 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var action = attempt.action();
         var writesToSurvivor = action.effects().host().equals(plan.survivor())
                 && (action.replacesData() || action.as(Action.CommitLog.class).isPresent());
-        var hasStarted = plan.steps().stream()
+        return !hasBegunStart(progress) && (writesToSurvivor || action.effects().runsUnit());
+    }
+
+    static boolean hasBegunStart(RunProgress progress) {
+        return progress.plan().steps().stream()
                 .limit(progress.begun())
                 .anyMatch(step -> step.effects().runsUnit());
-        return !hasStarted && (writesToSurvivor || action.effects().runsUnit());
     }
 
     /// Empty if the source cannot be read.

@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -57,6 +58,9 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
                         .isEmpty()) {
             assertNoCommandHidesInWords(refusal.remedy());
         }
+        assertThat(PlanWalk.refuseIfItWouldHalt(planned, scene.state()))
+                .as("the walk through the plan")
+                .isSameAs(planned);
         return planned;
     }
 

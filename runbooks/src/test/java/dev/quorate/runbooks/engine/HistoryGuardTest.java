@@ -1,0 +1,156 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.rehearsal.SimulatedMachines;
+import dev.quorate.core.run.HaltCode;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.TestBot;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// A run ends as done only if the cluster still has the data that it had, or that its source had.
+class HistoryGuardTest {
+    private static final String RESTART = "restart member 10.0.1.1";
+
+    @Test
+    void a_lone_member_that_starts_empty_halts_the_run_which_says_where_the_data_was() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = machinesOf(bot);
+            bot.interceptor.before("Start", () -> machines.emptyDisk(1));
+            bot.runs(RESTART);
+
+            assertThat(awaitMissingData(bot, 0))
+                    .contains(
+                            "the cluster is at revision 1,",
+                            "the data was in /var/lib/etcd2 on 10.0.1.1",
+                            "I saved that data as the snapshot prod-eu-");
+            bot.says("alice", "abort");
+            assertThat(bot.awaits(RunState.FAILED).text()).contains("Data is missing");
+        }
+    }
+
+    @Test
+    void clients_cannot_write_and_compact_a_loss_away() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = machinesOf(bot);
+            bot.interceptor.before("Start", () -> {
+                machines.emptyDisk(1);
+                bot.interceptor.afterLooks(1, () -> writeAndCompact(bot, machines));
+            });
+            bot.runs(RESTART);
+
+            assertThat(awaitMissingData(bot, 0)).doesNotContain("the cluster is at revision");
+        }
+    }
+
+    @Test
+    void writes_and_a_compaction_alone_are_no_loss() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = machinesOf(bot);
+            bot.interceptor.before("Start", () -> bot.interceptor.afterLooks(1, () -> writeAndCompact(bot, machines)));
+            bot.runs(RESTART);
+            bot.awaits(RunState.DONE);
+
+            assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Holds.class);
+        }
+    }
+
+    @Test
+    void the_evidence_outlives_the_bot_and_retry_works_only_once_the_data_is_back() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = machinesOf(bot);
+            machines.copyDisks();
+            bot.interceptor.before("Start", () -> machines.emptyDisk(1));
+            bot.runs(RESTART);
+            awaitMissingData(bot, 0);
+
+            bot.dieAndReturn();
+            bot.awaits(RunState.NEEDS_PERSON);
+            var told = bot.told();
+            bot.says("alice", "retry");
+            awaitMissingData(bot, told);
+
+            machines.putOldDiskBack(1);
+            bot.cluster.revive(1);
+            bot.says("alice", "retry");
+            bot.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void a_survivor_that_starts_from_an_older_disk_costs_no_other_member_its_data() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            machines.copyDisks();
+            bot.cluster.write();
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
+            bot.interceptor.before("StartAlone", () -> machines.putOldDiskBack(1));
+            bot.runs("recover cluster from 10.0.1.1");
+
+            assertThat(awaitMissingData(bot, 0)).contains("I copied that data to /var/lib/etcd2/member.");
+            assertThat(bot.kinds()).doesNotContain("SetAside", "AddLearner");
+            bot.says("alice", "abort");
+            assertThat(bot.awaits(RunState.FAILED).text()).contains("Data is missing");
+        }
+    }
+
+    @Test
+    void writes_that_clients_make_during_a_recovery_must_survive_its_next_restart() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
+            bot.interceptor.before("Reload", () -> {
+                machines.copyDisks();
+                bot.cluster.write();
+            });
+            bot.interceptor.before("UnmaskAndStart", () -> machines.putOldDiskBack(1));
+            bot.runs("recover cluster from 10.0.1.1");
+
+            awaitMissingData(bot, 0);
+            bot.says("alice", "abort");
+            bot.awaits(RunState.FAILED);
+            assertThat(bot.answer("alice", "diagnose")).contains("lost data");
+        }
+    }
+
+    /// Clients of the v2 API leave the revision at 1.
+    @Test
+    void a_lone_member_without_keys_to_compare_is_told_from_an_emptied_one_by_its_term() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            machines.useStaticList();
+            bot.interceptor.before("Start", () -> machines.emptyDisk(1));
+            bot.runs(RESTART);
+            assertThat(awaitMissingData(bot, 0)).contains("another Raft log");
+            bot.says("alice", "abort");
+            bot.awaits(RunState.FAILED);
+
+            bot.runs("restart members");
+            bot.awaits(RunState.DONE);
+            assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Unchecked.class);
+        }
+    }
+
+    private static SimulatedMachines machinesOf(TestBot bot) {
+        var machines = new SimulatedMachines(bot.cluster, bot.clock);
+        machines.useStaticList();
+        IntStream.range(0, 20).forEach(_ -> bot.cluster.write());
+        return machines;
+    }
+
+    private static void writeAndCompact(TestBot bot, SimulatedMachines machines) {
+        IntStream.range(0, 500).forEach(_ -> bot.cluster.write());
+        machines.compact();
+    }
+
+    private static String awaitMissingData(TestBot bot, int told) throws InterruptedException {
+        var outcome = (Notice.RunChanged) bot.outcomeAfter(told);
+        assertThat(outcome.halt()).as(outcome.text()).contains(HaltCode.DATA_MISSING);
+        return outcome.text();
+    }
+}

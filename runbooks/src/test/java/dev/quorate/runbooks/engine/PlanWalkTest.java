@@ -1,0 +1,100 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.care.RestartMembers;
+import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Plans whose steps were edited, as a later feature might edit them, meet the runner's guards before the card.
+class PlanWalkTest {
+    @Test
+    void a_step_on_the_host_between_the_stop_and_the_start_of_a_lone_member_needs_no_quorum()
+            throws InterruptedException {
+        try (var bot = botWithEditedRestart(
+                1, steps -> insertAfterStop(steps, new Action.Reload(new Address("10.0.1.1"), "etcd2.service")))) {
+            var plan = bot.card("alice", "restart members").request().plan();
+
+            assertThat(IntStream.rangeClosed(1, plan.steps().size()).filter(plan::bringsBack))
+                    .containsExactly(3, 4, 5);
+        }
+    }
+
+    @Test
+    void a_call_to_a_cluster_that_the_plan_has_stopped_is_never_a_card() throws InterruptedException {
+        try (var bot = botWithEditedRestart(1, steps -> insertAfterStop(steps, new Action.DisarmAlarms()))) {
+            assertThat(bot.refusal("alice", "restart members")).contains("would halt at step 3", "needs a quorum");
+        }
+    }
+
+    @Test
+    void a_start_with_other_data_is_no_restart() throws InterruptedException {
+        var aside = new Action.SetAside(new Address("10.0.1.1"), "/var/lib/etcd2", "old");
+        try (var bot = botWithEditedRestart(1, steps -> insertAfterStop(steps, aside))) {
+            assertThat(bot.refusal("alice", "restart members")).contains("would halt at step 3");
+        }
+    }
+
+    @Test
+    void a_second_stop_before_the_first_member_is_back_is_never_a_card() throws InterruptedException {
+        try (var bot = botWithEditedRestart(3, steps -> without(steps, Action.Start.class))) {
+            assertThat(bot.refusal("alice", "restart members")).contains("would halt at step");
+        }
+    }
+
+    @Test
+    void a_stop_of_the_leader_is_never_a_card() throws InterruptedException {
+        try (var bot = botWithEditedRestart(3, steps -> without(steps, Action.MoveLeader.class))) {
+            assertThat(bot.refusal("alice", "restart members")).contains("would halt at step 9", "is the leader");
+        }
+    }
+
+    private static List<Step> without(List<Step> steps, Class<? extends Action> kind) {
+        return steps.stream().filter(step -> !kind.isInstance(step.action())).toList();
+    }
+
+    private static List<Step> insertAfterStop(List<Step> steps, Action action) {
+        var always = new Check.Anything();
+        var added =
+                new Step("An added step", Risk.CHANGING, "10.0.1.1", always, action, always, new Undo.NotNeeded(), 30);
+        return steps.stream()
+                .flatMap(step -> step.effects().stops() ? Stream.of(step, added) : Stream.of(step))
+                .toList();
+    }
+
+    private static TestBot botWithEditedRestart(int members, UnaryOperator<List<Step>> edit) {
+        var bot = TestBot.unstarted("prod-eu", members, TestBot.START);
+        var restart = new RestartMembers();
+        bot.configuration.runbooks(List.of(new BuiltInRunbook(restart.name(), "restart members", restart.summary()) {
+            @Override
+            public Set<Detail> details() {
+                return restart.details();
+            }
+
+            @Override
+            public Planned plan(Ask ask, ClusterState seen) {
+                var plan = (Plan) restart.plan(ask, seen);
+                return plan.with(edit.apply(plan.steps()));
+            }
+        }));
+        bot.start();
+        return bot;
+    }
+}
