@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /// runs, expands nothing in it, and outlives an error. The prompts read the terminal.
 ///
 /// Each command stands behind `run` or `await`, which count the commands that have succeeded, and keep that number in
-/// a file. A second paste therefore continues at the command that failed, and repeats no change.
+/// a file. A second paste therefore continues at the command that failed, and repeats no change. Once the script has
+/// finished, a paste does nothing: the plan was made for the cluster as it was before.
 final class PastedScript {
 
     private static final int SHORT_LIMIT_SECONDS = 120;
@@ -35,6 +36,7 @@ final class PastedScript {
 
     private static final String FUNCTIONS = """
         finished=$(cat "$progress" 2>/dev/null || echo 0) count=0 limit=30 place='before step 1' title= login=${ETCDCTL_USER:-}
+        [ "$finished" != all ] || { echo 'This script has finished before, so it did nothing now. For a new one, ask Quorate for a new preview.'; exit; }
         trap '[ -z "$place" ] || echo "STOPPED $place. Correct the cause and paste the same script again, which continues there. Or ask Quorate to diagnose."' EXIT
         step() { place="in step $1" limit=$2 title="== $1 $3"; }
         run() {
@@ -96,6 +98,11 @@ final class PastedScript {
 
     private final List<String> steps = new ArrayList<>();
 
+    /// The numbers of the steps that the script leaves out, and of those whose result it does not check.
+    private final List<Integer> skippedSteps = new ArrayList<>();
+
+    private final List<Integer> uncheckedSteps = new ArrayList<>();
+
     PastedScript(Plan plan, ClusterState seen, Credentials bot) {
         this.plan = plan;
         this.seen = seen;
@@ -137,8 +144,18 @@ final class PastedScript {
         endpoints.forEach(endpoint -> lines.add("run etcdctl --endpoints=" + endpoint + " version"));
         lines.addAll(cluster);
         lines.addAll(steps);
-        lines.addAll(List.of("", "place=; echo 'All steps are done. Ask Quorate to diagnose.'", end));
+        lines.addAll(List.of("", "echo all >\"$progress\"", command("place=; echo", describeEnd()), end));
         return String.join("\n", lines);
+    }
+
+    private String describeEnd() {
+        var skipped = skippedSteps.isEmpty() ? "" : ", except " + nameSteps(skippedSteps);
+        var unchecked = uncheckedSteps.isEmpty() ? "" : " Not checked: " + nameSteps(uncheckedSteps) + ".";
+        return "All steps are done" + skipped + "." + unchecked + " Ask Quorate to diagnose.";
+    }
+
+    private static String nameSteps(List<Integer> numbers) {
+        return Amounts.plural(numbers.size(), "step ", "steps ") + Amounts.list(numbers);
     }
 
     private List<String> introduce(String end, List<Url> endpoints) {
@@ -214,17 +231,19 @@ final class PastedScript {
             case Action.WriteSettings write
             when !SettingsRedactor.showsAll(write.content()) -> {
                 var copy = seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit));
-                copy.ifPresent(found -> addCopy(found, step, endpoints));
+                copy.ifPresent(found -> addCopy(found, number, endpoints));
                 return copy.isPresent();
             }
-            case Action.CommitLog(var host, _) ->
+            case Action.CommitLog(var host, _) -> {
+                skippedSteps.add(number);
                 preflight.add(command(
                         "run confirm",
                         "Only Quorate can do step " + number + ". Without it, the last writes that reached " + host
                                 + " before the failure can be lost."));
+            }
             case Action _ -> {
                 addCommands(step, endpoints);
-                addChecks(step, endpoints);
+                addChecks(number, endpoints);
             }
         }
         return true;
@@ -241,8 +260,13 @@ final class PastedScript {
         }
     }
 
-    private void addChecks(Step step, StepEndpoints endpoints) {
+    private void addChecks(int number, StepEndpoints endpoints) {
+        var step = plan.step(number);
         var waits = listWaits(step.after(), endpoints);
+        // For a revision, the script only waits until the cluster serves.
+        if (waits.isEmpty() || step.after() instanceof RecoveryCheck.Reached) {
+            uncheckedSteps.add(number);
+        }
         steps.addAll(waits);
         if (!waits.isEmpty() && step.after().lasting().isPositive()) {
             steps.add("run sleep " + step.after().lasting().toSeconds());
@@ -266,11 +290,13 @@ final class PastedScript {
         return "etcdctl \"$(" + command("leader", voters) + ")\"" + line.substring(line.indexOf(" member promote"));
     }
 
-    private void addCopy(SettingsCopy copy, Step step, StepEndpoints endpoints) {
+    private void addCopy(SettingsCopy copy, int number, StepEndpoints endpoints) {
         preflight.add("run " + copy.precondition());
         steps.add("run " + copy.command());
         if (copy.isExact()) {
-            steps.addAll(listWaits(step.after(), endpoints));
+            addChecks(number, endpoints);
+        } else {
+            uncheckedSteps.add(number);
         }
     }
 
@@ -314,8 +340,37 @@ final class PastedScript {
                     RecoveryCheck.FurthestOfSide _,
                     RecoveryCheck.Reproducible _,
                     CertificateCheck.NewFilesFit _,
-                    CertificateCheck.SafeToReconnect _ -> true;
-            case Check _ -> false;
+                    CertificateCheck.SafeToReconnect _,
+                    VolumeCheck.UsableSource _,
+                    VolumeCheck.NothingNewer _,
+                    DataCheck.LogCommitted _,
+                    RecoveryCheck.SelfPromoted _ -> true;
+            // The script makes these checks itself.
+            case DataCheck.SameData _, DataCheck.NotCorrupt _, DataCheck.WritesAlone _ -> false;
+            case Check.Anything _,
+                    ClusterCheck _,
+                    HostCheck _,
+                    KeyCheck _,
+                    PodCheck _,
+                    RestartCheck _,
+                    SpaceCheck _,
+                    CureCheck.ServesNobody _,
+                    CureCheck.Mounted _,
+                    CureCheck.OwnedBy _,
+                    DataCheck.LossAccepted _,
+                    RecoveryCheck.MayServe _,
+                    RecoveryCheck.ServesOrDenies _,
+                    RecoveryCheck.StartedWith _,
+                    RecoveryCheck.NoOldAlarm _,
+                    RecoveryCheck.AllBack _,
+                    RecoveryCheck.Reached _,
+                    CertificateCheck.OldInPlace _,
+                    CertificateCheck.NewFiles _,
+                    CertificateCheck.NewInPlace _,
+                    CertificateCheck.ReplacedFit _,
+                    CertificateCheck.Served _,
+                    CertificateCheck.HealthyOnHosts _,
+                    VolumeCheck.EnoughSpace _ -> false;
         };
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
+import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -48,6 +49,18 @@ final class PastedScriptTest {
         esac
         """;
 
+    /// Runs nothing. It logs each call, and answers as healthy members do.
+    private static final String HEALTHY_SSH = """
+        #!/bin/bash
+        call="${*//\\\\/} $(cat)"
+        echo "$call" >>~/calls
+        case $call in
+          *'endpoint health'*) printf '%s is healthy\\n' a b c ;;
+          *'endpoint hashkv'*) printf 'http://%s, 7\\n' a b c ;;
+          *'systemctl show'*) printf '%s\\n' LoadState=masked MainPID=0 LoadState=loaded MainPID=7 ;;
+        esac
+        """;
+
     @TempDir
     Path home;
 
@@ -69,6 +82,30 @@ final class PastedScriptTest {
 
         assertThat(paste(script)).contains("STOPPED in step 4.");
         assertThat(Files.readAllLines(home.resolve("calls"))).hasSize(first.size() + 1);
+    }
+
+    @Test
+    void a_script_that_has_finished_does_nothing_and_says_so() throws Exception {
+        var scene = new SceneFactory(Flavor.ETCD, "http", "3.5.16").of(3);
+        var script = script(new RemoveMember(), "remove member 10.0.1.3", scene).orElseThrow();
+
+        assertThat(paste(script, HEALTHY_SSH)).contains("All steps are done. Not checked: step");
+        assertThat(Files.readString(home.resolve("calls"))).contains("member remove");
+        Files.delete(home.resolve("calls"));
+
+        assertThat(paste(script, HEALTHY_SSH))
+                .contains("it did nothing now", "a new preview")
+                .doesNotContain("All steps are done", "STOPPED")
+                .endsWith("alive\n");
+        assertThat(home.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void the_last_line_names_the_step_that_only_quorate_can_do() {
+        var scene = new SceneFactory(Flavor.ETCD, "http", "3.5.16").loneSurvivor(3);
+
+        assertThat(script(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).orElseThrow())
+                .containsPattern("(?s)Only Quorate can do (step \\d+)\\..*All steps are done, except \\1\\.");
     }
 
     @Test
@@ -147,7 +184,11 @@ final class PastedScriptTest {
     }
 
     private String paste(String text) throws IOException, InterruptedException {
-        var ssh = Files.writeString(home.resolve("ssh"), FAKE_SSH);
+        return paste(text, FAKE_SSH);
+    }
+
+    private String paste(String text, String fakeSsh) throws IOException, InterruptedException {
+        var ssh = Files.writeString(home.resolve("ssh"), fakeSsh);
         Files.setPosixFilePermissions(ssh, PosixFilePermissions.fromString("rwx------"));
         return bash(cut(text) + "\necho alive\n");
     }
