@@ -40,7 +40,7 @@ story_chart_groundhog2k() {
   await finds ''
   check_setup
   expect "$checked" 'ConfigMap.*etcd-settings|etcd-settings.*ConfigMap'
-  ! grep 'replace member. would work' <<<"$checked" || wrong 'check promises a repair without the settings.'
+  ! grep -E 'replace member. would (probably )?work' <<<"$checked" || wrong 'check promises a repair without the settings.'
   kubectl apply -f "$work/init/quorate-role.yaml" >/dev/null
   repairs_as_installed break_by_wipe
 }

@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 public sealed interface DataComparison {
     /// No difference was seen. If hashes were not compared, `unhashed` says why.
     record Equal(int members, long revision, Optional<String> unhashed) implements DataComparison {
+        /// Whether the hashes of several members were compared.
+        public boolean isProven() {
+            return members > 1 && unhashed.isEmpty();
+        }
+
         public String words() {
             if (members == 1) {
                 return "the only healthy member is at revision " + revision + ", so there is nothing to compare";

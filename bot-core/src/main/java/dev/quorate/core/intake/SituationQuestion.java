@@ -17,6 +17,7 @@ import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
@@ -29,6 +30,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.question.BriefDiagnosis;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HostResourcesText;
@@ -105,7 +107,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             rows.addAll(describePast(past.get(), seen));
             next.addAll(List.of("brief", "postmortem"));
         } else if (isHealthy && inquiry.topic() == Topic.DATA) {
-            rows.add(Report.Row.text("I see no sign of lost data, but I do not notice a few deleted keys by myself."));
+            rows.add(Report.Row.text(describeLostData(seen)));
             next.addFirst("changes");
         } else if (isHealthy && inquiry.topic() == Topic.OLD_DATA) {
             rows.add(Report.Row.text("My record has no repair of this cluster."));
@@ -114,6 +116,14 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             next.addAll(List.of("diagnose", "history"));
         }
         return offerMore(brief.below(rows), next);
+    }
+
+    private static String describeLostData(ClusterState seen) {
+        return switch (LostWritesCheck.judge(seen)) {
+            case Verdict.Holds _ -> "I see no sign of lost data, but I do not notice a few deleted keys by myself.";
+            case Verdict.Unchecked(var why) -> "I have not checked for lost data, because " + why + ".";
+            case Verdict.Not(var why, _) -> "Ask `diagnose`, because " + why + ".";
+        };
     }
 
     /// Without a quorum, every general question is a question for the way out.

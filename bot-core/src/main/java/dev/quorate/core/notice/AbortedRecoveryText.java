@@ -30,17 +30,17 @@ final class AbortedRecoveryText {
         }
         var start = startAloneActionAt(progress, number).orElseThrow();
         if (progress.left().contains(number + 1) && start instanceof PodAction) {
-            return " " + start.host() + " keeps its data, but its pod is still held.";
+            return " I did not roll back the data on " + start.host() + ", and its pod is still held.";
         }
         return progress.left().contains(number + 1)
-                ? " " + start.host()
-                        + " keeps its data, but force-new-cluster may still be set there. Do not add a member until"
+                ? " I did not roll back the data on " + start.host() + ", and force-new-cluster may still be set there. Do not add a member until"
                         + " that setting is removed. To find the drop-in that sets it, run `systemctl cat "
                         + start.effects().starts().orElseThrow().unit() + "` there."
                 : " " + start.host()
                         + (stopped.contains(start.host())
-                                ? " keeps all its data. It is the only member, and force-new-cluster is no longer set."
-                                : " keeps running alone with all its data, without force-new-cluster.");
+                                ? " is the only member, and force-new-cluster is no longer set."
+                                : " keeps running alone, without force-new-cluster.")
+ + " I did not roll back its data.";
     }
 
     private static Optional<Action.OnHost> startAloneActionAt(RunProgress progress, int number) {

@@ -9,9 +9,11 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Shared;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -109,7 +111,12 @@ public sealed interface DataCheck extends Check {
                             + ". If `health` then shows no quorum, ask " + BotCommand.recover(other));
                 }
             }
-            return Verdict.holds("no other host has newer data than " + host);
+            var unread = others.stream()
+                    .filter(other -> isDamaged(seen, other) && storedCopyOn(seen, other).isEmpty())
+                    .toList();
+            return unread.isEmpty()
+                    ? Verdict.holds(words())
+                    : Verdict.unchecked("I could not compare the damaged data on " + Amounts.list(unread));
         }
     }
 
@@ -197,7 +204,8 @@ public sealed interface DataCheck extends Check {
                             + health.quorum().tally());
                 }
                 return switch (DataComparison.of(seen, health)) {
-                    case DataComparison.Equal equal -> Verdict.holds(equal.words());
+                    case DataComparison.Equal equal when !equal.isProven() -> Verdict.unchecked(equal.words());
+ case DataComparison.Equal equal -> Verdict.holds(equal.words() + (health.isAll(Generation.V2) ? "; hidden keys were not compared" : ""));
                     case DataComparison.Open(var why) -> Verdict.not(why);
                     case DataComparison.Different different ->
                         Verdict.never(different.words() + ". End this run with `abort`. "
@@ -292,8 +300,10 @@ public sealed interface DataCheck extends Check {
 
     private static Verdict compareWithCluster(Copies copies, Address host, String down) {
         return switch (copies.standing(host)) {
-            case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
-            case Copies.Ruined _ -> Verdict.holds(down + "; its write-ahead log and its database are damaged");
+            case Copies.Covered _ -> hasOnlySharedWrites(copies.seen(), host)
+ ? Verdict.holds(down + "; the cluster has all its data")
+ : Verdict.unchecked(down + "; I could not compare its last write with the cluster");
+            case Copies.Ruined _ -> Verdict.unchecked(down + "; its write-ahead log and its database are damaged");
             case Copies.Further _, Copies.Apart _ ->
                 Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
                         + " stopped there, and ask " + BotCommand.recover(host));
@@ -301,6 +311,13 @@ public sealed interface DataCheck extends Check {
                 Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
             case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);
         };
+    }
+
+    /// Whether the host has no writes, or the cluster was seen to have its last one. A lower index proves neither.
+    private static boolean hasOnlySharedWrites(ClusterState seen, Address host) {
+        return seen.database(host)
+                .map(stored -> stored.shared() == Shared.YES || stored.revision() <= 1)
+                .orElseGet(() -> seen.wal(host).isEmpty());
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

@@ -26,6 +26,19 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
         return obstacles.isEmpty();
     }
 
+    /// Holds only if something was tried, and nothing was left out. Its texts are whole sentences.
+    public Verdict verdict() {
+        if (!isReady()) {
+            return Verdict.not(causes());
+        }
+        if (!untried.isEmpty()) {
+            return Verdict.unchecked(untried.getFirst());
+        }
+        return tried.isEmpty()
+                ? Verdict.unchecked("I made no preflight checks.")
+                : Verdict.holds("The preflight checks passed.");
+    }
+
     public String causes() {
         var more = obstacles.size() - MAX_SHOWN;
         return obstacles.stream().limit(MAX_SHOWN).map(Obstacle::cause).collect(Collectors.joining(" "))
@@ -52,7 +65,10 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
     private List<Remark> toRemarks() {
         var remarks = new Remarks.Builder();
         if (!tried.isEmpty()) {
-            remarks.add(Remark.Kind.READY, "The preflight checks passed. They covered " + Amounts.list(tried) + ".");
+            var result = verdict() instanceof Verdict.Holds(var passed)
+                    ? passed
+                    : "The preflight checks that I could make passed.";
+            remarks.add(Remark.Kind.READY, result + " They covered " + Amounts.list(tried) + ".");
         }
         if (!untried.isEmpty()) {
             remarks.add(Remark.Kind.UNTESTED, String.join(" ", untried));

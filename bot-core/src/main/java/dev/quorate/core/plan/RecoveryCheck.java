@@ -341,9 +341,8 @@ public sealed interface RecoveryCheck extends Check {
                     .flatMap(List::stream)
                     .filter(other -> !other.equals(host))
                     .toList();
-            return new DataCheck.HoldsMost(host, allies).on(seen) instanceof Verdict.Not not
-                    ? not
-                    : Verdict.holds(words());
+            var verdict = new DataCheck.HoldsMost(host, allies).on(seen);
+            return verdict instanceof Verdict.Holds ? Verdict.holds(words()) : verdict;
         }
     }
 }

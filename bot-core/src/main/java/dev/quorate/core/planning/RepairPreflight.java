@@ -76,7 +76,15 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     }
 
     /// `host` is the one that is replaced or that survives; a restore has none.
-    public record ScenarioResult(Repair repair, Optional<String> host, Readiness readiness) {}
+    public record ScenarioResult(Repair repair, Optional<String> host, Readiness readiness) {
+        public static Readiness combine(List<ScenarioResult> cases) {
+            var all = cases.stream().map(ScenarioResult::readiness).toList();
+            return new Readiness(
+                    all.stream().flatMap(one -> one.obstacles().stream()).toList(),
+                    all.stream().flatMap(one -> one.tried().stream()).toList(),
+                    all.stream().flatMap(one -> one.untried().stream()).toList());
+        }
+    }
 
     private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
 

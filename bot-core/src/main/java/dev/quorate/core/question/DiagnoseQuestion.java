@@ -2,9 +2,11 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
@@ -92,7 +94,7 @@ public record DiagnoseQuestion() implements Question {
         var resources = host.map(named -> HostResourcesText.of(named, seen)).orElse(List.of());
         var sound = host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)));
         if (sound.isPresent()) {
-            rows.add(Report.Row.text("I found nothing wrong on " + sound.get() + " itself."));
+            rows.add(Report.Row.text(describeSoundHost(sound.get(), seen)));
             rows.addAll(resources);
         }
         rows.addAll(explainFindings(shown, seen, sound.isPresent() ? List.of() : resources));
@@ -100,6 +102,8 @@ public record DiagnoseQuestion() implements Question {
         if (measures) {
             rows.add(Report.Row.text(
                     "I am measuring disks, network and load, and will report the result in a few seconds."));
+        } else if (samplesAgain && isCauseOpen(seen, all)) {
+            rows.add(Report.Row.text("I do not measure disks, network and load on etcd 2."));
         }
         var report = buildReport(rows, seen, all, shown);
         return measures ? report.toBeContinued() : report;
@@ -119,8 +123,7 @@ public record DiagnoseQuestion() implements Question {
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
-            var row = Report.Row.text(
-                    "I measured the disks, network and load of " + second.name() + ", and found no new problem.");
+            var row = Report.Row.text(LoadMeasurement.of(second).describe(second.name().value()));
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
             return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
         }
@@ -128,8 +131,20 @@ public record DiagnoseQuestion() implements Question {
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
     }
 
-    /// Whether the first observation leaves the question open, and there is somebody to measure.
+    private static String describeSoundHost(Address host, ClusterState seen) {
+        return seen.facts(host).isPresent() || seen.pod(host).isPresent()
+                ? "I found nothing wrong on " + host + " itself."
+                : "etcd's API shows no fault of " + host + ". I did not inspect that host.";
+    }
+
+    /// The metrics of etcd 2 are not read.
     private static boolean needsSecondSample(ClusterState seen, List<Finding> findings) {
+        return isCauseOpen(seen, findings)
+                && seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V3);
+    }
+
+    /// Whether some member answers, and no finding explains a fault.
+    private static boolean isCauseOpen(ClusterState seen, List<Finding> findings) {
         return !seen.answered().isEmpty()
                 && findings.stream()
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
@@ -15,6 +14,7 @@ import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.finding.Finding;
@@ -22,6 +22,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -92,7 +93,13 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         return unusable.isEmpty() || mayMissMembers()
                 ? works + "."
                 : works + ", except for clients that use only " + Amounts.list(unusable)
-                        + (anyFault(Findings::isMassDeletion) ? "." : ". I see no lost writes.");
+                        + (anyFault(Findings::isMassDeletion) ? "." : ". " + describeLostWrites());
+    }
+
+    private String describeLostWrites() {
+        return LostWritesCheck.judge(seen) instanceof Verdict.Holds
+                ? "I see no lost writes."
+                : "I have not checked for lost writes.";
     }
 
     private String describeUrgency(ClusterHealth.Clear clear) {
@@ -143,9 +150,7 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
     }
 
     private boolean isDataInDoubt(ClusterHealth.Clear clear) {
-        var copies = new Copies(seen, clear);
-        return copies.lost().isPresent()
-                || !copies.unique().isEmpty()
+        return LostWritesCheck.judge(seen) instanceof Verdict.Not
                 || DataComparison.of(seen, clear) instanceof DataComparison.Different
                 || anyFault(Findings::isLostData);
     }

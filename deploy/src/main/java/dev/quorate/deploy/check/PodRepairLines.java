@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PreStopHook;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
 import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
@@ -77,16 +78,24 @@ record PodRepairLines(ClusterState seen) {
         if (ready.isEmpty()) {
             return Optional.empty();
         }
-        var works = name(repair) + " would work" + listPods(repair, ready);
+        var scope = listPods(repair, ready)
+                + describeMissingRole(repair)
+ + (repair == Repair.RESTORE && seen.snapshot().isEmpty() ? ". There is no snapshot yet" : "");
+        if (ScenarioResult.combine(ready).verdict() instanceof Verdict.Unchecked(var why)) {
+            return Optional.of(ok(name(repair) + " would probably work" + scope + ". " + why));
+        }
+        return Optional.of(ok(name(repair) + " would work" + scope));
+    }
+
+    private String describeMissingRole(Repair repair) {
         if (hasRole()) {
-            return Optional.of(ok(works));
+            return "";
         }
         var hasUnreadHook =
                 repair != Repair.REPLACE && ObservedPod.all(seen).anyMatch(pod -> new PreStopHook(pod).isUnread());
-        return Optional.of(ok(works + " with that Role"
+        return " with that Role"
                 + (hasUnreadHook
-                        ? ", if the preStop hook removes no member. I can read the hook only with the Role"
-                        : "")));
+                        ? ", if the preStop hook removes no member. I can read the hook only with the Role" : "");
     }
 
     /// An obstacle fails the check only if the bot has all rights, and so is meant to repair.

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
-import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
 import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
@@ -69,11 +69,7 @@ record RepairReadinessCheck(ClusterState seen) {
     }
 
     private CheckLine describeRepair(Repair repair, List<ScenarioResult> cases) {
-        var results = cases.stream().map(ScenarioResult::readiness).toList();
-        var obstacles =
-                results.stream().flatMap(one -> one.obstacles().stream()).toList();
-        var untried = results.stream().flatMap(one -> one.untried().stream()).toList();
-        var all = new Readiness(obstacles, List.of(), untried);
+        var all = ScenarioResult.combine(cases);
         if (!all.isReady()) {
             var failing =
                     cases.stream().filter(one -> !one.readiness().isReady()).toList();
@@ -82,14 +78,15 @@ record RepairReadinessCheck(ClusterState seen) {
         }
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
             return CheckLine.warn(
-                    withPrefix("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
+                    withPrefix("`restore cluster` has no snapshot to restore"
+ + (all.verdict() instanceof Verdict.Holds ? "; the hosts are ready for one" : "")),
                     "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
-        if (untried.isEmpty()) {
+        if (!(all.verdict() instanceof Verdict.Unchecked(var why))) {
             return CheckLine.ok(withPrefix(describeOutcome(repair, "work", cases)));
         }
-        var what = describeOutcome(repair, "probably work", cases) + ". " + untried.getFirst();
-        return CheckLine.warn(withPrefix(what), "check that by hand");
+        var what = withPrefix(describeOutcome(repair, "probably work", cases) + ". " + why);
+        return all.untried().isEmpty() ? CheckLine.ok(what) : CheckLine.warn(what, "check that by hand");
     }
 
     private String describeOutcome(Repair repair, String work, List<ScenarioResult> cases) {

@@ -20,7 +20,7 @@ final class PodRepairLinesTest {
         assertThat(lines)
                 .anyMatch(line -> line.matches(".*`replace member` would work for etcd-0.*, etcd-1.*, etcd-2.*"))
                 .anyMatch(line -> line.matches(".*`recover cluster` would work from etcd-0.*, etcd-1.*, etcd-2.*"))
-                .anyMatch(line -> line.endsWith("`restore cluster` would work"))
+                .anyMatch(line -> line.endsWith("`restore cluster` would work. There is no snapshot yet"))
                 .anyMatch(line -> line.endsWith("`restart members` would work"));
     }
 
@@ -42,7 +42,8 @@ final class PodRepairLinesTest {
 
         assertThat(lines).allMatch(line -> line.startsWith("ok"));
         assertThat(String.join("\n", lines))
-                .contains("apply quorate-repair-role.yaml", "`restart members` would work with that Role");
+                .contains("apply quorate-repair-role.yaml", "`restart members` would probably work with that Role. I made no preflight checks.")
+.doesNotContain("would work");
     }
 
     @Test

@@ -6,8 +6,10 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -81,12 +83,12 @@ final class ReplacementRemarks {
                             + " acknowledged writes. This plan does not use the old data.");
         }
         var isConfirmed =
-                data.database().filter(DataLossGuards::hasUnconfirmedWrites).isEmpty();
+                new DataCheck.Covered(place.address()).on(copies.seen()) instanceof Verdict.Holds;
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address() + " is a copy that somebody put there, and may lack writes."
                         + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
-                        + (isConfirmed ? ", and the cluster has all of its writes" : "")
+                        + (isConfirmed ? ", and the cluster has all of its writes" : ", but I could not compare its writes with the cluster")
                         + ". If etcd was only stopped, " + BotCommand.restart(place.address()) + " may be enough"
                         + (isConfirmed ? ", and loses no data." : "."));
     }

@@ -46,7 +46,7 @@ class ForceNewClusterStepsTest {
             bot.dieAndReturn();
 
             assertThat(aborts(bot))
-                    .contains("10.0.1.1 keeps running alone with all its data", "ask `add member ")
+                    .contains("10.0.1.1 keeps running alone", "ask `add member ")
                     .doesNotContain("everything");
             assertThat(bot.kinds())
                     .doesNotContain("PutBack")
@@ -65,7 +65,7 @@ class ForceNewClusterStepsTest {
             machines.setQuota(1, 1000);
 
             assertThat(aborts(bot))
-                    .contains("etcd stays stopped on 10.0.1.1", "10.0.1.1 keeps all its data")
+                    .contains("etcd stays stopped on 10.0.1.1", "I did not roll back its data")
                     .doesNotContain("keeps running");
         }
     }

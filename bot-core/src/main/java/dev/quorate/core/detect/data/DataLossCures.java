@@ -7,10 +7,12 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Verdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,10 +61,12 @@ public record DataLossCures(ObservedHost host) {
                                     ? new Cure.Command("Replace the member.", BotCommand.replace(host.address()))
                                     : adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
         }
-        var reason = new Copies(host.seen(), clear).lost().isPresent()
-                ? "This host has no data that the other members lack"
-                : "The healthy members have the cluster's data";
-        return finding.meaning(reason + ", so a replacement loses nothing.")
+        var meaning = switch (LostWritesCheck.judge(host.seen())) {
+            case Verdict.Holds _ -> "The healthy members have the cluster's data, so a replacement loses nothing.";
+            case Verdict.Not _ -> "This host has no data that the other members lack, so a replacement loses nothing.";
+            case Verdict.Unchecked _ -> "A replacement leaves the data of the healthy members as it is.";
+        };
+        return finding.meaning(meaning)
                 .curedBy(new Cure.Command(
                         "Replace the member. It gets its data from the others.", BotCommand.replace(host.address())));
     }
