@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The final message of a completed run: the result in one line, and what is left to do in a second one.
@@ -52,7 +51,7 @@ public final class CompletedRunText {
                 KeyResultText.of(progress, entries).orElse(done)
                         + DefragmentResultText.of(plan, entries)
                         + quorum
-                        + describeComparison(progress),
+                        + new ComparisonText(progress).describeForResult(),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
@@ -87,18 +86,6 @@ public final class CompletedRunText {
                 ? ""
                 : " " + Amounts.count(down, "member") + Amounts.plural(down, " is", " are")
                         + " still down. Ask `diagnose` for the next step.";
-    }
-
-    /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.
-    static String describeComparison(RunProgress progress) {
-        var areAllUp = progress.quorum().healthy() == progress.quorum().voters();
-        return hasComparedData(progress)
-                ? (areAllUp ? " All members" : " The members that are up") + " hold the same data."
-                : "";
-    }
-
-    static boolean hasComparedData(RunProgress progress) {
-        return IntStream.rangeClosed(1, progress.stepCount()).anyMatch(progress.plan()::isLastComparison);
     }
 
     /// What the finished plan leaves to people, whatever state the cluster is in later.

@@ -30,12 +30,9 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
             items.add(otherwise);
         }
         var compared = findLastChange()
-                .filter(last -> last.state() == RunState.DONE && CompletedRunText.hasComparedData(last))
-                .map(last -> last.quorum().healthy() == last.quorum().voters()
-                        ? "After the repair, all members held the same data."
-                        : "After the repair, the members that were up held the same data.");
+                .filter(last -> last.state() == RunState.DONE).map(ComparisonText::new).filter(ComparisonText::isPlanned).map(ComparisonText::describeForRecap);
         if (compared.isPresent() || isRepaired) {
-            items.add(compared.orElse("No plan compared the members' data at the end."));
+            items.add(compared.orElse(ComparisonText.NOT_PLANNED_TEXT));
         }
         return items;
     }

@@ -51,7 +51,7 @@ public record RunSummary(RunProgress run) {
         var hasOwnResult =
                 DefragmentResultText.appliesTo(run.plan()) || run.plan().restoresKeys();
         var result = run.state() == RunState.DONE && !hasOwnResult
-                ? run.quorum().words() + "." + CompletedRunText.describeComparison(run)
+                ? run.quorum().words() + "." + new ComparisonText(run).describeForResult()
                 : splitLastStatus().getFirst();
         return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();
     }

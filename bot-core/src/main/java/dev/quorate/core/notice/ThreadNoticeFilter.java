@@ -107,6 +107,9 @@ public final class ThreadNoticeFilter {
         if (event.mark().isUndo()) {
             return "The rollback has passed step " + position + " (" + step.title() + "): " + proof;
         }
+        if (event.checks().filter(checks -> !checks.passed()).isPresent()) {
+            return "Step " + position + " is done, but not verified: " + proof;
+        }
         if (event.already()) {
             return "Step " + position + " had nothing to change: " + proof;
         }

@@ -4,18 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -170,6 +176,46 @@ class HealthQuestionTest {
                         Planner.NONE);
 
         assertThat(report.orElseThrow().text()).contains("10.0.1.2").doesNotContain("short of CPU");
+    }
+
+    @Test
+    void only_a_member_with_two_samples_counts_as_measured() {
+        assertThat(measure(0)).isEqualTo("I could not measure the disks, network and load of prod-eu.");
+        assertThat(measure(2)).contains("I measured", "except on 10.0.1.3");
+        assertThat(measure(3)).contains("I measured").doesNotContain("except");
+    }
+
+    @Test
+    void a_diagnosis_of_etcd_2_announces_no_measurement() {
+        var seen = old().state();
+        var report = new DiagnoseQuestion().answer(Optional.empty(), seen, Planner.NONE);
+
+        assertThat(report.text()).contains("I do not measure");
+        assertThat(report.moreFollows()).isFalse();
+        assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
+        assertThat(new DiagnoseQuestion().followUp(Optional.empty(), seen, seen, Planner.NONE)).isEmpty();
+    }
+
+    @Test
+    void lost_writes_are_denied_only_after_the_history_was_checked() {
+        var seen = Scene.of(3).silent(2).host(2, SceneHost::crashLoops).state();
+
+        assertThat(health(seen).text()).contains("I have not checked for lost writes.");
+        assertThat(health(seen.with(seen.lineage().with(new Continuity.Same()))).text()).contains("I see no lost writes.");
+    }
+
+    /// Returns the second message of a healthy cluster's diagnosis, if this many members have served their metrics.
+    private static String measure(int members) {
+        var samples = List.of(new Metrics(Scene.AT.minusSeconds(5), Map.of()), new Metrics(Scene.AT, Map.of()));
+        var vitals = new HashMap<Url, Vitals>();
+        for (var number = 1; number <= members; number++) {
+            vitals.put(Scene.client(number), Vitals.NONE.sampled(samples));
+        }
+        var first = Scene.of(3).state();
+        var second = first.with(first.exam().withEndpoints(vitals));
+        var report = new DiagnoseQuestion().followUp(Optional.empty(), first, second, Planner.NONE).orElseThrow();
+        assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
+        return report.text();
     }
 
     private static Scene timedOut(int member) {

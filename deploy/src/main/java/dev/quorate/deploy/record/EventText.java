@@ -140,7 +140,9 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     }
 
     private String describeVerifiedStep(RunEvent.Verified event) {
-        return stepTitle(event.mark()) + ": " + (event.already() ? "already done" : "verified" + durationSuffix())
+        // An earlier release called each step verified.
+        var outcome = event.checks().map(RunEvent.Checks::passed).orElse(true) ? "verified" : "not checked";
+        return stepTitle(event.mark()) + ": " + (event.already() ? "already done" : outcome + durationSuffix())
                 + detailSuffix(event.proof()) + describeEvidence(event);
     }
 

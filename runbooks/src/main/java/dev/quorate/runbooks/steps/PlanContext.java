@@ -128,9 +128,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                     .filter(place ->
                             places.stream().noneMatch(one -> one.address().equals(place.address())))
                     .forEach(focus::add);
-            remarks.add("etcd " + version()
-                    + " has no snapshots, learners or leadership transfer. So I run `etcdctl backup` on a"
-                    + " member's host, add new members as voters, and stop a leader that has to step down.");
+            Etcd2Remarks.describeSubstitutes(version(), health.leader(), steps).ifPresent(remarks::add);
         }
         return new Plan(
                 title,

@@ -1,0 +1,67 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.run.RunProgress;
+import java.util.stream.IntStream;
+
+/// What the comparison of the members' data after a finished run's last change has shown.
+record ComparisonText(RunProgress run) {
+    static final String NOT_PLANNED_TEXT = "No plan compared the members' data at the end.";
+    private static final String NOT_MADE_TEXT = "The members' data could not be compared.";
+
+    private enum Outcome {
+        PASSED,
+        NOT_MADE,
+        /// An earlier release recorded a comparison without hashes like one that passed.
+        NOT_RECORDED,
+        NOT_PLANNED
+    }
+
+    boolean isPlanned() {
+        return findOutcome() != Outcome.NOT_PLANNED;
+    }
+
+    /// Returns a sentence with a leading space, or nothing.
+    String describeForResult() {
+        return switch (findOutcome()) {
+            case PASSED -> (areAllUp() ? " All members" : " The members that are up") + " hold " + describeSameData();
+            case NOT_MADE -> " " + NOT_MADE_TEXT;
+            case NOT_RECORDED, NOT_PLANNED -> "";
+        };
+    }
+
+    String describeForRecap() {
+        return switch (findOutcome()) {
+            case PASSED ->
+                "After the repair, " + (areAllUp() ? "all members" : "the members that were up") + " held "
+                        + describeSameData();
+            case NOT_MADE -> NOT_MADE_TEXT;
+            case NOT_RECORDED -> "The repair found no difference between the members, but may not have compared their keys.";
+            case NOT_PLANNED -> NOT_PLANNED_TEXT;
+        };
+    }
+
+    private Outcome findOutcome() {
+        var step = IntStream.rangeClosed(1, run.stepCount())
+                .filter(run.plan()::isLastComparison)
+                .findFirst();
+        if (step.isEmpty()) {
+            return Outcome.NOT_PLANNED;
+        }
+        if (run.hasPassed(step.getAsInt())) {
+            return Outcome.PASSED;
+        }
+        return run.checks().containsKey(step.getAsInt()) ? Outcome.NOT_MADE : Outcome.NOT_RECORDED;
+    }
+
+    /// etcd 2 lists no key whose name begins with an underscore.
+    private String describeSameData() {
+        return run.plan().generation() == Generation.V2
+                ? "the same visible keys. Hidden keys were not compared."
+                : "the same data.";
+    }
+
+    private boolean areAllUp() {
+        return run.quorum().healthy() == run.quorum().voters();
+    }
+}
