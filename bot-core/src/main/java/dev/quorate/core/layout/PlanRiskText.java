@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
@@ -110,9 +111,20 @@ record PlanRiskText(Plan plan) {
             return Optional.of(
                     "No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");
         }
-        return plan.actions(Action.Compact.class).findAny().isPresent()
-                ? Optional.of("Every key keeps its current value.")
-                : Optional.of("The cluster keeps its data.").filter(_ -> !remarks.has(Remark.Kind.WARNING));
+        if (plan.actions(Action.Compact.class).findAny().isPresent()) {
+            return Optional.of("Every key keeps its current value.");
+        }
+        if (remarks.has(Remark.Kind.WARNING)) {
+            return Optional.empty();
+        }
+        return Optional.of(canRunProveKeptData() ? "The cluster keeps its data." : "No step gives up data.");
+    }
+
+    /// The runner compares the keys that a quorum serves before and after the plan. That needs the revisions of etcd 3.
+    private boolean canRunProveKeptData() {
+        return plan.generation() == Generation.V3
+                && plan.start().quorum().holds()
+                && plan.forecast().last().holds();
     }
 
     Optional<String> describeStopOfServing() {

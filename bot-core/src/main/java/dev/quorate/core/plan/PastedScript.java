@@ -98,7 +98,7 @@ final class PastedScript {
 
     private final List<String> steps = new ArrayList<>();
 
-    /// The numbers of the steps that the script leaves out, and of those whose result it does not check.
+    /// The numbers of the steps that the script leaves out, and of those that it does not check.
     private final List<Integer> skippedSteps = new ArrayList<>();
 
     private final List<Integer> uncheckedSteps = new ArrayList<>();
@@ -263,8 +263,8 @@ final class PastedScript {
     private void addChecks(int number, StepEndpoints endpoints) {
         var step = plan.step(number);
         var waits = listWaits(step.after(), endpoints);
-        // For a revision, the script only waits until the cluster serves.
-        if (waits.isEmpty() || step.after() instanceof RecoveryCheck.Reached) {
+        // For a revision, the script only waits until the cluster serves. It checks no precondition.
+        if (waits.isEmpty() || step.after() instanceof RecoveryCheck.Reached || guardsData(step.before())) {
             uncheckedSteps.add(number);
         }
         steps.addAll(waits);

@@ -70,7 +70,7 @@ final class AssurancesTest {
             assertThat(bot.answer("alice", "health")).contains("I have not checked for lost writes.");
             assertThat(bot.answer("alice", REPLACE))
                     .contains("I could not compare its writes")
-                    .doesNotContain("has all of its writes", "loses no data");
+                    .doesNotContain("has all of its writes", "loses no data", "keeps its data");
         }
     }
 

@@ -10,7 +10,6 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
-import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -87,10 +86,10 @@ final class PastedScriptTest {
     @Test
     void a_script_that_has_finished_does_nothing_and_says_so() throws Exception {
         var scene = new SceneFactory(Flavor.ETCD, "http", "3.5.16").of(3);
-        var script = script(new RemoveMember(), "remove member 10.0.1.3", scene).orElseThrow();
+        var script = script(new RestartMembers(), "restart members", scene).orElseThrow().replaceAll("run sleep \\d+", "run true").replaceAll("(?m)^(step \\d+) \\d+", "$1 1");
 
         assertThat(paste(script, HEALTHY_SSH)).contains("All steps are done. Not checked: step");
-        assertThat(Files.readString(home.resolve("calls"))).contains("member remove");
+        assertThat(Files.readString(home.resolve("calls"))).contains("systemctl start");
         Files.delete(home.resolve("calls"));
 
         assertThat(paste(script, HEALTHY_SSH))
