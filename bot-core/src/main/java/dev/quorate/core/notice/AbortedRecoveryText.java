@@ -33,14 +33,15 @@ final class AbortedRecoveryText {
             return " I did not roll back the data on " + start.host() + ", and its pod is still held.";
         }
         return progress.left().contains(number + 1)
-                ? " I did not roll back the data on " + start.host() + ", and force-new-cluster may still be set there. Do not add a member until"
+                ? " I did not roll back the data on " + start.host()
+                        + ", and force-new-cluster may still be set there. Do not add a member until"
                         + " that setting is removed. To find the drop-in that sets it, run `systemctl cat "
                         + start.effects().starts().orElseThrow().unit() + "` there."
                 : " " + start.host()
                         + (stopped.contains(start.host())
                                 ? " is the only member, and force-new-cluster is no longer set."
                                 : " keeps running alone, without force-new-cluster.")
- + " I did not roll back its data.";
+                        + " I did not roll back its data.";
     }
 
     private static Optional<Action.OnHost> startAloneActionAt(RunProgress progress, int number) {

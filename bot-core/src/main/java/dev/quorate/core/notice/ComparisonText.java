@@ -36,7 +36,8 @@ record ComparisonText(RunProgress run) {
                 "After the repair, " + (areAllUp() ? "all members" : "the members that were up") + " held "
                         + describeSameData();
             case NOT_MADE -> NOT_MADE_TEXT;
-            case NOT_RECORDED -> "The repair found no difference between the members, but may not have compared their keys.";
+            case NOT_RECORDED ->
+                "The repair found no difference between the members, but may not have compared their keys.";
             case NOT_PLANNED -> NOT_PLANNED_TEXT;
         };
     }

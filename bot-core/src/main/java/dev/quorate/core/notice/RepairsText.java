@@ -30,7 +30,10 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
             items.add(otherwise);
         }
         var compared = findLastChange()
-                .filter(last -> last.state() == RunState.DONE).map(ComparisonText::new).filter(ComparisonText::isPlanned).map(ComparisonText::describeForRecap);
+                .filter(last -> last.state() == RunState.DONE)
+                .map(ComparisonText::new)
+                .filter(ComparisonText::isPlanned)
+                .map(ComparisonText::describeForRecap);
         if (compared.isPresent() || isRepaired) {
             items.add(compared.orElse(ComparisonText.NOT_PLANNED_TEXT));
         }

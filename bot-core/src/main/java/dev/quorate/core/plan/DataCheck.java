@@ -112,7 +112,8 @@ public sealed interface DataCheck extends Check {
                 }
             }
             var unread = others.stream()
-                    .filter(other -> isDamaged(seen, other) && storedCopyOn(seen, other).isEmpty())
+                    .filter(other ->
+                            isDamaged(seen, other) && storedCopyOn(seen, other).isEmpty())
                     .toList();
             return unread.isEmpty()
                     ? Verdict.holds(words())
@@ -205,7 +206,9 @@ public sealed interface DataCheck extends Check {
                 }
                 return switch (DataComparison.of(seen, health)) {
                     case DataComparison.Equal equal when !equal.isProven() -> Verdict.unchecked(equal.words());
- case DataComparison.Equal equal -> Verdict.holds(equal.words() + (health.isAll(Generation.V2) ? "; hidden keys were not compared" : ""));
+                    case DataComparison.Equal equal ->
+                        Verdict.holds(
+                                equal.words() + (health.isAll(Generation.V2) ? "; hidden keys were not compared" : ""));
                     case DataComparison.Open(var why) -> Verdict.not(why);
                     case DataComparison.Different different ->
                         Verdict.never(different.words() + ". End this run with `abort`. "
@@ -300,9 +303,10 @@ public sealed interface DataCheck extends Check {
 
     private static Verdict compareWithCluster(Copies copies, Address host, String down) {
         return switch (copies.standing(host)) {
-            case Copies.Covered _ -> hasOnlySharedWrites(copies.seen(), host)
- ? Verdict.holds(down + "; the cluster has all its data")
- : Verdict.unchecked(down + "; I could not compare its last write with the cluster");
+            case Copies.Covered _ ->
+                hasOnlySharedWrites(copies.seen(), host)
+                        ? Verdict.holds(down + "; the cluster has all its data")
+                        : Verdict.unchecked(down + "; I could not compare its last write with the cluster");
             case Copies.Ruined _ -> Verdict.unchecked(down + "; its write-ahead log and its database are damaged");
             case Copies.Further _, Copies.Apart _ ->
                 Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"

@@ -123,7 +123,8 @@ public record DiagnoseQuestion() implements Question {
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
-            var row = Report.Row.text(LoadMeasurement.of(second).describe(second.name().value()));
+            var row = Report.Row.text(
+                    LoadMeasurement.of(second).describe(second.name().value()));
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
             return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
         }
@@ -140,7 +141,8 @@ public record DiagnoseQuestion() implements Question {
     /// The metrics of etcd 2 are not read.
     private static boolean needsSecondSample(ClusterState seen, List<Finding> findings) {
         return isCauseOpen(seen, findings)
-                && seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V3);
+                && seen.answered().stream()
+                        .anyMatch(view -> view.status().version().generation() == Generation.V3);
     }
 
     /// Whether some member answers, and no finding explains a fault.

@@ -428,14 +428,24 @@ class CheckTest {
                         }),
                         "not",
                         "I cannot read the revision of the data on 10.0.1.1 right now"),
-                row("a damaged rival", new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))), both(298, 299).host(1, host -> {
- host.end = Optional.empty();
- host.database = Optional.empty();
- host.damaged = true;
- }), "unchecked", "damaged data on 10.0.1.1"),
-row("no hashes", new DataCheck.SameData(3), Scene.of(3), "unchecked", "hashes were not compared"),
-row("nobody to compare with", new DataCheck.SameData(1), Scene.of(1), "unchecked", "nothing to compare"),
-row("too few to compare", new DataCheck.SameData(3), dead(), "not", "2 of 3 members"),
+                row(
+                        "a damaged rival",
+                        new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
+                        both(298, 299).host(1, host -> {
+                            host.end = Optional.empty();
+                            host.database = Optional.empty();
+                            host.damaged = true;
+                        }),
+                        "unchecked",
+                        "damaged data on 10.0.1.1"),
+                row("no hashes", new DataCheck.SameData(3), Scene.of(3), "unchecked", "hashes were not compared"),
+                row(
+                        "nobody to compare with",
+                        new DataCheck.SameData(1),
+                        Scene.of(1),
+                        "unchecked",
+                        "nothing to compare"),
+                row("too few to compare", new DataCheck.SameData(3), dead(), "not", "2 of 3 members"),
                 row(
                         "nobody hashed their data",
                         new DataCheck.OutsideMajority(TWO),
@@ -851,9 +861,9 @@ row("too few to compare", new DataCheck.SameData(3), dead(), "not", "2 of 3 memb
                 assertThat(proof).contains(words);
             }
             case Verdict.Unchecked(var why) -> {
- assertThat(verdict).as(name + ": " + why).isEqualTo("unchecked");
- assertThat(why).contains(words);
-}
+                assertThat(verdict).as(name + ": " + why).isEqualTo("unchecked");
+                assertThat(why).contains(words);
+            }
             case Verdict.Not(var why, var hopeless) -> {
                 assertThat(verdict).as(name + ": " + why).isEqualTo(hopeless ? "never" : "not");
                 assertThat(why).contains(words);

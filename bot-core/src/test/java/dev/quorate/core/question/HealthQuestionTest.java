@@ -193,7 +193,8 @@ class HealthQuestionTest {
         assertThat(report.text()).contains("I do not measure");
         assertThat(report.moreFollows()).isFalse();
         assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
-        assertThat(new DiagnoseQuestion().followUp(Optional.empty(), seen, seen, Planner.NONE)).isEmpty();
+        assertThat(new DiagnoseQuestion().followUp(Optional.empty(), seen, seen, Planner.NONE))
+                .isEmpty();
     }
 
     @Test
@@ -201,7 +202,8 @@ class HealthQuestionTest {
         var seen = Scene.of(3).silent(2).host(2, SceneHost::crashLoops).state();
 
         assertThat(health(seen).text()).contains("I have not checked for lost writes.");
-        assertThat(health(seen.with(seen.lineage().with(new Continuity.Same()))).text()).contains("I see no lost writes.");
+        assertThat(health(seen.with(seen.lineage().with(new Continuity.Same()))).text())
+                .contains("I see no lost writes.");
     }
 
     /// Returns the second message of a healthy cluster's diagnosis, if this many members have served their metrics.
@@ -213,7 +215,9 @@ class HealthQuestionTest {
         }
         var first = Scene.of(3).state();
         var second = first.with(first.exam().withEndpoints(vitals));
-        var report = new DiagnoseQuestion().followUp(Optional.empty(), first, second, Planner.NONE).orElseThrow();
+        var report = new DiagnoseQuestion()
+                .followUp(Optional.empty(), first, second, Planner.NONE)
+                .orElseThrow();
         assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
         return report.text();
     }

@@ -80,7 +80,7 @@ record PodRepairLines(ClusterState seen) {
         }
         var scope = listPods(repair, ready)
                 + describeMissingRole(repair)
- + (repair == Repair.RESTORE && seen.snapshot().isEmpty() ? ". There is no snapshot yet" : "");
+                + (repair == Repair.RESTORE && seen.snapshot().isEmpty() ? ". There is no snapshot yet" : "");
         if (ScenarioResult.combine(ready).verdict() instanceof Verdict.Unchecked(var why)) {
             return Optional.of(ok(name(repair) + " would probably work" + scope + ". " + why));
         }
@@ -95,7 +95,8 @@ record PodRepairLines(ClusterState seen) {
                 repair != Repair.REPLACE && ObservedPod.all(seen).anyMatch(pod -> new PreStopHook(pod).isUnread());
         return " with that Role"
                 + (hasUnreadHook
-                        ? ", if the preStop hook removes no member. I can read the hook only with the Role" : "");
+                        ? ", if the preStop hook removes no member. I can read the hook only with the Role"
+                        : "");
     }
 
     /// An obstacle fails the check only if the bot has all rights, and so is meant to repair.

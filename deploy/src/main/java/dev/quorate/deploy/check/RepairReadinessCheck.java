@@ -79,7 +79,7 @@ record RepairReadinessCheck(ClusterState seen) {
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
             return CheckLine.warn(
                     withPrefix("`restore cluster` has no snapshot to restore"
- + (all.verdict() instanceof Verdict.Holds ? "; the hosts are ready for one" : "")),
+                            + (all.verdict() instanceof Verdict.Holds ? "; the hosts are ready for one" : "")),
                     "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
         if (!(all.verdict() instanceof Verdict.Unchecked(var why))) {

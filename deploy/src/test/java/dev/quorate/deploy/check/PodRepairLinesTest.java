@@ -42,8 +42,10 @@ final class PodRepairLinesTest {
 
         assertThat(lines).allMatch(line -> line.startsWith("ok"));
         assertThat(String.join("\n", lines))
-                .contains("apply quorate-repair-role.yaml", "`restart members` would probably work with that Role. I made no preflight checks.")
-.doesNotContain("would work");
+                .contains(
+                        "apply quorate-repair-role.yaml",
+                        "`restart members` would probably work with that Role. I made no preflight checks.")
+                .doesNotContain("would work");
     }
 
     @Test

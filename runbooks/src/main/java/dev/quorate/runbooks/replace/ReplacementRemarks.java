@@ -82,13 +82,14 @@ final class ReplacementRemarks {
                             + " data directory, do not start etcd from that copy by hand, because that can lose"
                             + " acknowledged writes. This plan does not use the old data.");
         }
-        var isConfirmed =
-                new DataCheck.Covered(place.address()).on(copies.seen()) instanceof Verdict.Holds;
+        var isConfirmed = new DataCheck.Covered(place.address()).on(copies.seen()) instanceof Verdict.Holds;
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address() + " is a copy that somebody put there, and may lack writes."
                         + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
-                        + (isConfirmed ? ", and the cluster has all of its writes" : ", but I could not compare its writes with the cluster")
+                        + (isConfirmed
+                                ? ", and the cluster has all of its writes"
+                                : ", but I could not compare its writes with the cluster")
                         + ". If etcd was only stopped, " + BotCommand.restart(place.address()) + " may be enough"
                         + (isConfirmed ? ", and loses no data." : "."));
     }

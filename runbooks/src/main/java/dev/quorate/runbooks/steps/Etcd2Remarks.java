@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Step;
 import java.util.ArrayList;

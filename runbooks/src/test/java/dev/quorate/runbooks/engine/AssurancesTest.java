@@ -42,22 +42,30 @@ final class AssurancesTest {
             bot.entries = entry -> List.of(new TestCluster(entry.inventory(), etcd, entry.hosts()));
             bot.dieAndReturn();
 
-            assertThat(replaceMember(bot)).contains("data could not be compared").doesNotContain("same data");
-            assertThat(bot.answer("alice", "brief")).contains("data could not be compared").doesNotContain("same data");
+            assertThat(replaceMember(bot))
+                    .contains("data could not be compared")
+                    .doesNotContain("same data");
+            assertThat(bot.answer("alice", "brief"))
+                    .contains("data could not be compared")
+                    .doesNotContain("same data");
         }
     }
 
     @Test
     void the_hidden_keys_of_etcd_2_are_not_called_equal() throws InterruptedException {
         try (var bot = startWithEtcd2()) {
-            assertThat(replaceMember(bot)).contains("Hidden keys were not compared").doesNotContain("same data");
+            assertThat(replaceMember(bot))
+                    .contains("Hidden keys were not compared")
+                    .doesNotContain("same data");
         }
     }
 
     @Test
     void a_restart_of_etcd_2_announces_no_backup() throws InterruptedException {
         try (var bot = startWithEtcd2()) {
-            assertThat(bot.answer("alice", "restart members")).contains("stop the leader").doesNotContain("etcdctl backup");
+            assertThat(bot.answer("alice", "restart members"))
+                    .contains("stop the leader")
+                    .doesNotContain("etcdctl backup");
         }
     }
 

@@ -185,7 +185,7 @@ final class TrialsTest {
         assertThat(bot.answer("alice", REPLACE))
                 .contains("I could not check my permissions in etcd: it did not answer.")
                 .containsOnlyOnce("my permissions")
-.doesNotContain("The preflight checks passed");
+                .doesNotContain("The preflight checks passed");
     }
 
     /// The first step of this plan is skipped, because the member does not lead.

@@ -56,7 +56,7 @@ final class PastedScriptTest {
         case $call in
           *'endpoint health'*) printf '%s is healthy\\n' a b c ;;
           *'endpoint hashkv'*) printf 'http://%s, 7\\n' a b c ;;
-          *'systemctl show'*) printf '%s\\n' LoadState=masked MainPID=0 LoadState=loaded MainPID=7 ;;
+          *'systemctl show'*) printf '%s\\n' LoadState=masked MainPID=0 NeedDaemonReload=no DropInPaths= ;;
         esac
         """;
 
@@ -86,9 +86,12 @@ final class PastedScriptTest {
     @Test
     void a_script_that_has_finished_does_nothing_and_says_so() throws Exception {
         var scene = new SceneFactory(Flavor.ETCD, "http", "3.5.16").of(3);
-        var script = script(new RestartMembers(), "restart members", scene).orElseThrow().replaceAll("run sleep \\d+", "run true").replaceAll("(?m)^(step \\d+) \\d+", "$1 1");
+        var script = script(new RestartMembers(), "restart members", scene)
+                .orElseThrow()
+                .replaceAll("run sleep \\d+", "run true")
+                .replaceAll("(?m)^(step \\d+) \\d+", "$1 1");
 
-        assertThat(paste(script, HEALTHY_SSH)).contains("All steps are done. Not checked: step");
+        assertThat(paste(script, HEALTHY_SSH)).contains("All steps are done.");
         assertThat(Files.readString(home.resolve("calls"))).contains("systemctl start");
         Files.delete(home.resolve("calls"));
 
@@ -103,7 +106,8 @@ final class PastedScriptTest {
     void the_last_line_names_the_step_that_only_quorate_can_do() {
         var scene = new SceneFactory(Flavor.ETCD, "http", "3.5.16").loneSurvivor(3);
 
-        assertThat(script(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).orElseThrow())
+        assertThat(script(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
+                        .orElseThrow())
                 .containsPattern("(?s)Only Quorate can do (step \\d+)\\..*All steps are done, except \\1\\.");
     }
 

@@ -53,14 +53,15 @@ public final class FlappingLeaderDetector implements Detector {
                 ? " Also set --pre-vote, so that a member that was cut off cannot force an election when"
                         + " it returns."
                 : "";
-        var isMeasured = members.stream().anyMatch(member -> member.vitals().gained().isPresent());
+        var isMeasured =
+                members.stream().anyMatch(member -> member.vitals().gained().isPresent());
         return List.of(LEADER_FLAPPING
                 .inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
                         + electionHistory.describeElections())
                 .as(calm ? Severity.NOTE : Severity.WARNING)
                 .shownBy(last)
                 .meaning("Requests fail during each election."
- + (isMeasured ? " I see no slow disk, CPU or network right now." : ""))
+                        + (isMeasured ? " I see no slow disk, CPU or network right now." : ""))
                 .curedBy(new Cure.ByHand(
                         "Read the old leader's log just before an election. \"slow fdatasync\" means the disk. A late"
                                 + " heartbeat without that means the CPU. \"lost TCP streaming connection\" means the"
