@@ -64,6 +64,9 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
     }
 
     CallOutcome addMember(Url url, boolean learner) {
+        if (learner && !via.host.runningVersion.hasLearners()) {
+            return new CallOutcome.Refused("etcd " + via.host.runningVersion + " has no learners");
+        }
         if (via.data.findMember(url).isPresent()) {
             return new CallOutcome.Refused("a member with the peer URL " + url + " exists");
         }

@@ -84,7 +84,8 @@ record SimulatedEtcdStart(SimulationState world, SimulatedHost host, Map<String,
     /// Returns the data of the first peer of the initial cluster that answers.
     private Optional<SimulatedMemberData> fetchPeerData() {
         return founders().stream()
-                .flatMap(founder -> world.findHost(founder.peerUrls().getFirst().address()).stream())
+                .map(founder -> founder.peerUrls().getFirst())
+                .flatMap(url -> world.findHost(url.address()).filter(peer -> peer.speaksSchemeOf(url)).stream())
                 .filter(peer -> peer.isAnswering() && !host.isCutOff)
                 .flatMap(peer -> peer.process.stream())
                 .map(peer -> peer.data)

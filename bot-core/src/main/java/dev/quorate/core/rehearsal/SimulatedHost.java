@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.WalResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /// One host of the rehearsal: a unit with drop-ins that systemd has or has not read, a data directory, and
-/// perhaps an etcd in it. Guarded by its cluster.
-final class SimulatedHost {
+/// perhaps an etcd in it. Guarded by its cluster. Tests extend it for other installations.
+class SimulatedHost {
     private static final String USER = "etcd";
     private static final String PROXY_DIR = "proxy";
     private static final String DISCOVERY_URL = "http://10.0.1.254:7379/v2/keys/discovery/lab";
@@ -51,6 +53,8 @@ final class SimulatedHost {
     final Address address;
     final String name;
     final String machineId;
+    String clientScheme = "http";
+    String peerScheme = "http";
     int bootCount = 1;
     boolean reachable = true;
     /// No packet gets in or out.
@@ -71,6 +75,10 @@ final class SimulatedHost {
     boolean enabled;
     boolean needsReload;
     int restarts;
+
+    /// That of the last etcd that has started.
+    long pid = 1000;
+
     long freeBytes = 800 * MIB;
     Optional<SimulatedMemberData> data = Optional.empty();
     /// Empty if nothing runs, or a proxy.
@@ -125,11 +133,19 @@ final class SimulatedHost {
     }
 
     Url clientUrl() {
-        return new Url("http", address.value(), 2379);
+        return new Url(clientScheme, address.value(), 2379);
     }
 
     Url peerUrl() {
-        return new Url("http", address.value(), 2380);
+        return new Url(peerScheme, address.value(), 2380);
+    }
+
+    boolean speaksSchemeOf(Url peerUrl) {
+        return peerScheme.equals(peerUrl.scheme());
+    }
+
+    CallOutcome act(SimulatedSystemd systemd, Action.OnHost action) {
+        return systemd.act(this, action);
     }
 
     boolean hasDataAside(String suffix) {
@@ -188,6 +204,7 @@ final class SimulatedHost {
     void runEtcd(SimulatedMemberData own) {
         data = Optional.of(own);
         process = Optional.of(new SimulatedMember(this, own));
+        pid++;
         running = true;
     }
 
@@ -240,6 +257,10 @@ final class SimulatedHost {
         var variables = new TreeMap<String, String>();
         variables.put("ETCD_NAME", machineId);
         variables.put("ETCD_DATA_DIR", installation.dataDirectory());
+        return applyDropIns(variables);
+    }
+
+    SortedMap<String, String> applyDropIns(SortedMap<String, String> variables) {
         loadedDropIns.values().stream().flatMap(String::lines).forEach(line -> {
             if (line.startsWith("Environment=\"") && line.endsWith("\"")) {
                 var assignment = line.substring("Environment=\"".length(), line.length() - 1);
@@ -313,7 +334,7 @@ final class SimulatedHost {
                 new DependentUnits(units, true));
     }
 
-    private HostView.UnitFacts unitFacts() {
+    HostView.UnitFacts unitFacts() {
         return new HostView.UnitFacts(
                 installation.unit(),
                 masked
@@ -338,7 +359,7 @@ final class SimulatedHost {
                 masked ? new TreeMap<>() : environment(),
                 List.of(),
                 masked ? List.of() : List.of("/usr/bin/etcd"),
-                running ? 1000 + bootCount : 0,
+                running ? pid : 0,
                 masked ? "masked-runtime" : enabled ? "enabled" : "disabled",
                 Optional.empty(),
                 settingsFiles.entrySet().stream()

@@ -28,8 +28,8 @@ final class SimulatedHostDetails {
                 .with(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>()));
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
         return host.running
-                ? exam.with(new HostExam.EtcdProcess(
-                        1000L + host.bootCount, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
+                ? exam.with(
+                        new HostExam.EtcdProcess(host.pid, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
                 : exam;
     }
 

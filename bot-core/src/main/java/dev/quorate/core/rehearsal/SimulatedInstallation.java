@@ -6,20 +6,16 @@ import java.util.function.IntFunction;
 
 /// How etcd is installed on the simulated hosts.
 ///
-/// - `service`: the name of its unit and of its data directory
+/// - `service`: the name of its unit
 /// - `addresses`: gives the address of the host with a number, from 1 up
-record SimulatedInstallation(String service, Version version, IntFunction<Address> addresses) {
+record SimulatedInstallation(String service, String dataDirectory, Version version, IntFunction<Address> addresses) {
 
     SimulatedInstallation(String service, Version version) {
-        this(service, version, number -> new Address("10.0.1." + number));
+        this(service, "/var/lib/" + service, version, number -> new Address("10.0.1." + number));
     }
 
     String unit() {
         return service + ".service";
-    }
-
-    String dataDirectory() {
-        return "/var/lib/" + service;
     }
 
     /// The drop-in that has a host's own settings.

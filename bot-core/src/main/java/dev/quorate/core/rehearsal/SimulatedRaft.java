@@ -44,8 +44,14 @@ final class SimulatedRaft {
     List<SimulatedMember> peersOf(SimulatedMemberData data) {
         return connectedMembers().stream()
                 .filter(peer -> peer.data.cluster.equals(data.cluster)
-                        && data.findMember(peer.data.member).isPresent())
+                        && data.findMember(peer.data.member)
+                                .filter(listed -> canDial(data, listed, peer.host))
+                                .isPresent())
                 .toList();
+    }
+
+    private static boolean canDial(SimulatedMemberData caller, Member listed, SimulatedHost host) {
+        return listed.id().equals(caller.member) || listed.peerUrls().stream().anyMatch(host::speaksSchemeOf);
     }
 
     Quorum quorum(SimulatedMemberData data) {

@@ -58,7 +58,7 @@ final class SimulatedSshHosts {
     }
 
     private CallOutcome applyAction(SimulatedHost host, Action.OnHost action) {
-        var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
+        var outcome = host.act(new SimulatedSystemd(world, clock.now()), action);
         if (outcome instanceof CallOutcome.Done) {
             world.appliedActions.add(action.getClass().getSimpleName() + " " + action.host());
             world.runUntilStable();

@@ -34,6 +34,9 @@ final class SimulationState {
     /// The data of the last member that led. Whoever asks about "the cluster" means this one.
     SimulatedMemberData lastLeaderData;
 
+    /// Is told of each host whose etcd is about to start.
+    Consumer<SimulatedHost> beforeStart = _ -> {};
+
     /// Is told of each process that has started, before it meets a leader.
     Consumer<SimulatedMember> onStart = _ -> {};
 
@@ -44,13 +47,22 @@ final class SimulationState {
     private final int members;
 
     SimulationState(List<SimulatedHost.Kind> kinds, SimulatedInstallation installation, Clock clock) {
-        version = installation.version();
+        this(
+                IntStream.rangeClosed(1, kinds.size())
+                        .mapToObj(number -> new SimulatedHost(number, kinds.get(number - 1), installation))
+                        .toList(),
+                Collections.frequency(kinds, SimulatedHost.Kind.MEMBER),
+                clock);
+    }
+
+    /// The first `members` hosts form the cluster.
+    SimulationState(List<SimulatedHost> hosts, int members, Clock clock) {
+        this.hosts = hosts;
+        this.members = members;
         this.clock = clock;
-        hosts = IntStream.rangeClosed(1, kinds.size())
-                .mapToObj(number -> new SimulatedHost(number, kinds.get(number - 1), installation))
-                .toList();
+        version = hosts.getFirst().installation.version();
         raft = new SimulatedRaft(hosts, clock);
-        members = Collections.frequency(kinds, SimulatedHost.Kind.MEMBER);
+
         var first = new SimulatedMemberData(FIRST_CLUSTER_ID, MemberId.NOBODY, clock.now());
         first.term = 2;
         first.index = INDEX_OVER_REVISION + 1;
@@ -133,6 +145,7 @@ final class SimulationState {
     }
 
     void start(SimulatedHost host) {
+        beforeStart.accept(host);
         new SimulatedEtcdStart(this, host, host.environment(), clock.now()).run();
         host.process.ifPresent(onStart);
     }

@@ -9,6 +9,7 @@ public final class SettableClock implements Clock {
     private Instant now;
     private Duration skew = Duration.ZERO;
     private int boots;
+    private volatile Duration shortestPause = Duration.ZERO;
     private boolean isRealTime;
 
     public SettableClock(Instant start) {
@@ -50,6 +51,11 @@ public final class SettableClock implements Clock {
         return isRealTime;
     }
 
+    /// Makes the bot poll less often, for a test with very many runs.
+    public void pauseAtLeast(Duration time) {
+        shortestPause = time;
+    }
+
     public synchronized void advance(Duration time) {
         now = now.plus(time);
     }
@@ -59,6 +65,6 @@ public final class SettableClock implements Clock {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        advance(time);
+        advance(time.isPositive() && time.compareTo(shortestPause) < 0 ? shortestPause : time);
     }
 }

@@ -89,7 +89,11 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
     }
 
     SimulatedCluster(ClusterName name, Size size, SimulatedInstallation installation, Clock clock) {
-        this(name, new SimulatedDatabases(new SimulationState(size.kinds(), installation, clock), clock));
+        this(name, new SimulationState(size.kinds(), installation, clock), clock);
+    }
+
+    SimulatedCluster(ClusterName name, SimulationState world, Clock clock) {
+        this(name, new SimulatedDatabases(world, clock));
     }
 
     private SimulatedCluster(ClusterName name, SimulatedDatabases databases) {

@@ -67,6 +67,9 @@ final class SimulatedPodController {
 
     /// The flags of the template, by their variables.
     SortedMap<String, String> settings(SimulatedReplica replica) {
+        if (replica.host instanceof ShapedHost shaped) {
+            return new TreeMap<>(shaped.settings);
+        }
         var members = replicas.stream().map(one -> one.name() + "=" + one.host.peerUrl());
         return new TreeMap<>(Map.of(
                 "ETCD_NAME", replica.name(),

@@ -48,16 +48,20 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
 
     /// `size` healthy voters in the pods `etcd-0` and up.
     public SimulatedStatefulSet(ClusterName name, int size, Version version, Clock clock) {
-        super(
-                name,
-                new Size(size, 0, 0),
-                new SimulatedInstallation("etcd", version, number -> addressOf(number - 1)),
-                clock);
+        this(name, new SimulationState(new Size(size, 0, 0).kinds(), installationOf(version), clock), clock);
+    }
+
+    SimulatedStatefulSet(ClusterName name, SimulationState world, Clock clock) {
+        super(name, world, clock);
         set = new SimulatedPodController(world);
         played = clock.now();
         found(played.minus(AGE));
         IntStream.range(0, FIRST_WRITES).forEach(_ -> write());
         world.appliedActions.clear();
+    }
+
+    static SimulatedInstallation installationOf(Version version) {
+        return new SimulatedInstallation("etcd", "/var/lib/etcd", version, number -> addressOf(number - 1));
     }
 
     /// Starts all members at once, so that the cluster is never seen without a quorum.

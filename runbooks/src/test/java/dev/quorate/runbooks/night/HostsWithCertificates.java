@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 ///
 /// The certificates name all hosts of a night. They are constants, because `deploy/testbed/nights` has no library
 /// that could sign one.
-final class HostsWithCertificates implements ForwardingHosts {
+public final class HostsWithCertificates implements ForwardingHosts {
     private static final String FILE = "/etc/etcd/tls/etcd.crt";
     private static final String KEY = "/etc/etcd/tls/etcd.key";
     private static final CertificateChain CA = parse("""
@@ -71,9 +71,13 @@ final class HostsWithCertificates implements ForwardingHosts {
     private final Set<Address> staged = new HashSet<>();
     private final Set<Address> renewed = new HashSet<>();
 
-    HostsWithCertificates(HostPort hosts, Clock clock) {
+    public HostsWithCertificates(HostPort hosts, Clock clock) {
         this.hosts = hosts;
         this.clock = clock;
+    }
+
+    public int countRenewed() {
+        return renewed.size();
     }
 
     private static CertificateChain parse(String pem) {

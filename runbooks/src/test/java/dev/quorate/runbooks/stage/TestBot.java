@@ -133,6 +133,10 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
         return new TestBot(clusterName, new SimulatedCluster.Size(members, 0, 0), ETCD_VERSION, now);
     }
 
+    public static TestBot unstarted(int members, Function<Clock, SimulatedCluster> cluster) {
+        return new TestBot(new SimulatedCluster.Size(members, 0, 0), START, cluster);
+    }
+
     /// Creates a bot with a cluster of three members. Configure it, then call `start`.
     public static TestBot unstarted(String clusterName, Instant now) {
         return new TestBot(clusterName, now);
@@ -366,7 +370,11 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
 
     /// Returns the short ID of the plan.
     public String plan(String who, String ask) throws InterruptedException {
-        var request = card(who, ask).request();
+        return prepareApproval(card(who, ask));
+    }
+
+    private String prepareApproval(Card card) {
+        var request = card.request();
         typed = request.rule().typeClusterName() ? " on " + inventory().name() + " because it is time" : "";
         return request.plan().digest().brief();
     }
@@ -378,6 +386,10 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
     /// Asks, and has it approved by as many as it takes.
     public void runs(String ask) throws InterruptedException {
         approve(plan(ask + " because it is time"));
+    }
+
+    public void approve(Card card) throws InterruptedException {
+        approve(prepareApproval(card));
     }
 
     public void approve(String plan) throws InterruptedException {
