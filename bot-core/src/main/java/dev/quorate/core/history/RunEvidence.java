@@ -23,8 +23,8 @@ public record RunEvidence(HistoryMark mark, String location) {
     /// Moves on to a later mark. Unless this one `isConfirmed` to be part of it, it stays unconfirmed for good.
     public RunEvidence renewedWith(HistoryMark later, boolean isConfirmed) {
         var unconfirmed = isConfirmed ? mark.unconfirmed() : Optional.of(mark.sighting());
+        var keys = later.evidence().keys().isEmpty() ? mark.evidence() : later.evidence();
         return new RunEvidence(
-                new HistoryMark(later.sighting(), later.term(), later.servedBy(), later.evidence(), unconfirmed),
-                location);
+                new HistoryMark(later.sighting(), later.term(), later.servedBy(), keys, unconfirmed), location);
     }
 }

@@ -98,14 +98,14 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         var answers = BatchRunner.mapAllInParallel(members, member -> ask(member, mark.evidence()));
         var lacking =
                 answers.stream().filter(answer -> answer.shared() == Shared.NO).toList();
-        var revision = mark.sighting().revision();
+        var revision = mark.evidence().revision();
         if (2 * lacking.size() > members.size() || lacking.stream().anyMatch(answer -> answer.isOnAny(started))) {
             var hosts = lacking.stream()
                     .map(answer -> answer.member().where())
                     .sorted()
                     .toList();
-            return Verdict.never(
-                    "the keys on " + Amounts.list(hosts) + " are not those that the data had at revision " + revision);
+            return Verdict.never("the keys on " + Amounts.list(hosts) + " are not those that the data had at revision "
+                    + mark.sighting().revision());
         }
         var isConfirmed = mark.unconfirmed().isEmpty()
                 && answers.stream().anyMatch(answer -> answer.shared() == Shared.YES)

@@ -95,8 +95,9 @@ final class HistoryGuard {
         if (evidence.isEmpty()) {
             return isLast ? Optional.of(Verdict.unchecked("I have no record of the earlier data")) : Optional.empty();
         }
-        var hasRestarted =
-                effects.runsUnit() && effects.host().filter(seen::isServingAt).isPresent();
+        var hasRestarted = effects.runsUnit()
+                && seen.isServingAt(effects.host().orElseThrow())
+                && attempt.verify(seen) instanceof Verdict.Holds;
         return Optional.of(check(evidence.get(), progress, seen, started, hasRestarted));
     }
 
