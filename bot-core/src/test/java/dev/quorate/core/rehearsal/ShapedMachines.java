@@ -55,6 +55,9 @@ public final class ShapedMachines {
     }
 
     public void giveLead(int number) {
+        if (world.leader().equals(world.host(number).process)) {
+            return;
+        }
         world.raft.moveLeader(
                 world.leader().orElseThrow(), world.host(number).process.orElseThrow());
         world.runUntilStable();

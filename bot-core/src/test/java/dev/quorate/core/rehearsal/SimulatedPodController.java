@@ -2,6 +2,7 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -62,7 +63,14 @@ final class SimulatedPodController {
     }
 
     String image() {
-        return "registry.example/etcd:v" + world.version;
+        return "registry.example/etcd:"
+                + taggedVersion().map(version -> "v" + version).orElse("latest");
+    }
+
+    Optional<Version> taggedVersion() {
+        return world.host(1) instanceof ShapedHost shaped && shaped.hidesVersion()
+                ? Optional.empty()
+                : Optional.of(world.version);
     }
 
     /// The flags of the template, by their variables.

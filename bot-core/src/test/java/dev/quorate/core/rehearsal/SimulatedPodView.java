@@ -51,7 +51,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 volume.flatMap(HostView.Facts::data).map(SimulatedPodView::withoutBirthTime),
                 volume.map(HostView.Facts::freeBytes).orElse(0L),
                 volume.map(HostView.Facts::memberBytes).orElse(0L),
-                Optional.of(set.world.version).filter(_ -> !isHeld()),
+                set.taggedVersion().filter(_ -> !isHeld()),
                 List.of());
     }
 

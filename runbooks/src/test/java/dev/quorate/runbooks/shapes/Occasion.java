@@ -150,11 +150,6 @@ enum Occasion {
         return listMembers(members);
     }
 
-    /// Whether the bot has seen the healthy cluster before.
-    boolean needsKnownPast() {
-        return this == RECOVER || this == RESTORE_LOST || this == ACCEPT_LOSS;
-    }
-
     private boolean removesTarget() {
         return this == REMOVE || this == MOVE;
     }

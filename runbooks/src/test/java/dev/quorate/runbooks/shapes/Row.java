@@ -19,12 +19,19 @@ record Row(List<Object> values) {
             List.of(Omission.values()),
             List.of(Tls.values()),
             List.of(new Version(3, 3, 27), new Version(3, 4, 23), new Version(3, 5, 26), new Version(3, 6, 17)),
-            List.of(Load.values()));
+            List.of(Load.values()),
+            List.of(Past.values()));
 
     enum Load {
         IDLE,
         /// A client writes and compacts before each action.
         BUSY
+    }
+
+    /// Whether the bot has seen the cluster while it was healthy.
+    enum Past {
+        SEEN,
+        UNSEEN
     }
 
     static Row of(Object... values) {
@@ -50,10 +57,9 @@ record Row(List<Object> values) {
     }
 
     private static boolean excludes(Object one, Object other) {
-        return (one instanceof Circumstance circumstance
-                        && other instanceof Runner runner
-                        && !circumstance.occursWith(runner))
-                || (one == Omission.NO_VERSION && other == Runner.STATEFUL_SET);
+        return one instanceof Circumstance circumstance
+                && other instanceof Runner runner
+                && !circumstance.occursWith(runner);
     }
 
     @Override

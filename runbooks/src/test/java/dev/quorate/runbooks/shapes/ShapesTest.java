@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Crosses every runbook with the shapes of a cluster, and judges each end by the simulation's state. All ends are
 /// listed in `target/shapes-*.txt`. `-Dshapes.rows=REGEX` plays only the rows that begin so, and
-/// `-Dshapes.transcript=true` prints their chat.
+/// `-Dshapes.transcript=true` prints their chat. `-Dshapes.sample=N` plays more of the sabotages, and a large sample
+/// all.
 @Tag("slow")
 @Tag("simulations")
 final class ShapesTest {
@@ -46,12 +47,13 @@ final class ShapesTest {
     }
 
     @BeforeAll
-    static void playAllRows() {
+    static void playAllRows() throws IOException {
         var wanted = Pattern.compile(System.getProperty("shapes.rows", ""));
         undisturbed = listRows().parallelStream()
                 .filter(row -> wanted.matcher(row.toString()).lookingAt())
                 .map(row -> play(row, Sabotage.NONE))
                 .toList();
+        writeList("undisturbed", undisturbed);
     }
 
     /// A refusal hides the other values of its row, so the rows that matter most are given with little else in them.
@@ -68,7 +70,7 @@ final class ShapesTest {
                     Occasion.RECOVER_STOPPED,
                     Occasion.RESTORE,
                     Occasion.RESTART_ALL)) {
-                rows.add(occasion, 1, runner, plain, Omission.ALL_SET, CURRENT);
+                rows.add(occasion, 1, runner, plain, Omission.ALL_SET, CURRENT, Row.Past.SEEN);
                 rows.add(occasion, 3, runner, Omission.ALL_SET, CURRENT);
             }
         }
@@ -77,6 +79,7 @@ final class ShapesTest {
         rows.add(Occasion.RECOVER, 3, Runner.UNIT, plain, Omission.NO_VERSION, WITHOUT_LEARNERS);
         rows.add(Occasion.ADD, 3, Runner.STATIC_POD, plain, Omission.NO_VERSION, WITHOUT_LEARNERS);
         rows.add(Occasion.MOVE, 3, Runner.UNIT, Circumstance.UPGRADE, Omission.ALL_SET);
+        rows.add(Occasion.RECOVER_STOPPED, 3, Runner.STATEFUL_SET, plain, Omission.ALL_SET, CURRENT, Row.Past.UNSEEN);
         return rows.complete();
     }
 
@@ -91,8 +94,8 @@ final class ShapesTest {
     }
 
     @Test
-    void each_row_is_refused_before_the_card_or_finishes_with_its_data() throws IOException {
-        assertFlawless("undisturbed", undisturbed);
+    void each_row_is_refused_before_the_card_or_finishes_with_its_data() {
+        assertFlawless(undisturbed);
     }
 
     @Test
@@ -119,7 +122,8 @@ final class ShapesTest {
                 Omission.ALL_SET,
                 Tls.FULL_TLS,
                 CURRENT,
-                Row.Load.IDLE);
+                Row.Load.IDLE,
+                Row.Past.SEEN);
 
         var outcome = play(row, Sabotage.NONE);
 
@@ -136,20 +140,25 @@ final class ShapesTest {
                 .filter(one -> one.sabotage().kind() == kind)
                 .toList();
         // A lone member has nobody to be compared with, so each sample has all of those.
-        var chosen = new ArrayList<>(Sample.of(12, cases.stream().filter(one -> !one.isLone())));
+        var chosen = new ArrayList<>(Sample.of(
+                Integer.getInteger("shapes.sample", 12), cases.stream().filter(one -> !one.isLone())));
         cases.stream().filter(Case::isLone).forEach(chosen::add);
 
         var outcomes = chosen.parallelStream()
                 .map(one -> play(one.row(), one.sabotage()))
                 .toList();
 
-        assertFlawless(kind.name(), outcomes);
+        writeList(kind.name(), outcomes);
+        assertFlawless(outcomes);
     }
 
-    private static void assertFlawless(String name, List<Outcome> outcomes) throws IOException {
+    private static void writeList(String name, List<Outcome> outcomes) throws IOException {
         Files.write(
                 Path.of("target", "shapes-" + name + ".txt"),
                 outcomes.stream().map(Outcome::toString).toList());
+    }
+
+    private static void assertFlawless(List<Outcome> outcomes) {
         assertThat(outcomes)
                 .isNotEmpty()
                 .filteredOn(one -> one.flaw().isPresent())

@@ -71,7 +71,7 @@ final class Site implements AutoCloseable {
 
     /// Brings the row's state about, and returns its command.
     String arrange() throws InterruptedException {
-        if (row.get(Occasion.class).needsKnownPast()) {
+        if (row.get(Row.Past.class) == Row.Past.SEEN) {
             bot.reply("alice", "health");
         }
         row.get(Circumstance.class).arrangeBeforeFault(this);
