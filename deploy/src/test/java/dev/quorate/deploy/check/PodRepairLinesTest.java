@@ -33,7 +33,7 @@ final class PodRepairLinesTest {
         assertThat(check(cluster))
                 .noneMatch(line -> line.startsWith("fail"))
                 .anyMatch(line -> line.contains("`recover cluster` would work from etcd-0"))
-                .anyMatch(line -> line.endsWith("`restore cluster` would work"));
+                .anyMatch(line -> line.endsWith("`restore cluster` would work. There is no snapshot yet"));
     }
 
     @Test
@@ -83,7 +83,7 @@ final class PodRepairLinesTest {
         var lines = check(cluster.denyRepairs().useBitnami().setHookScript(""));
 
         assertThat(lines)
-                .filteredOn(line -> line.contains("would work") && !line.contains("`replace member`"))
+                .filteredOn(line -> line.contains("would probably work") && !line.contains("`replace member`"))
                 .hasSize(3)
                 .allMatch(line -> line.contains("if the preStop hook removes no member"));
     }
@@ -100,7 +100,7 @@ final class PodRepairLinesTest {
                         .put("name", "settings"));
 
         assertThat(check(cluster))
-                .noneMatch(line -> line.startsWith("fail") || line.contains("would work"))
+                .noneMatch(line -> line.startsWith("fail") || line.matches(".*would (probably )?work.*"))
                 .anyMatch(line -> line.contains("`restart members` would not work")
                         && line.contains("ConfigMap settings")
                         && line.contains("`get`"));
