@@ -3,6 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PreStopHook;
 import dev.quorate.core.plan.Verdict;
@@ -36,7 +37,13 @@ record PodRepairLines(ClusterState seen) {
         }
         lines.addAll(describeObstacles(checked.cases()));
         if (checked.health().voters().size() < 3) {
-            lines.add(warn("`replace member` needs at least three members", "add members in your chart"));
+            // A new size replaces the pods, and only claims give each pod a volume of its own.
+            var hasClaims = pods.stream().allMatch(pod -> pod.facts().storage() == PodStorage.CLAIM);
+            lines.add(warn(
+                    "`replace member` needs at least three members",
+                    hasClaims
+                            ? "add members in your chart"
+                            : "restore a snapshot into a new StatefulSet of three pods with claims"));
         }
         if (!checked.health().downVoters().isEmpty()) {
             lines.add(warn(

@@ -115,6 +115,12 @@ final class PodRepairLinesTest {
                 .anyMatch(line -> line.contains("cannot find the peer URL") && line.contains("ETCD_LISTEN_PEER_URLS"));
     }
 
+    @Test
+    void only_a_lone_pod_with_a_claim_is_told_to_grow_through_its_chart() throws InterruptedException {
+        assertThat(check(cluster.scaleToOne())).anyMatch(line -> line.contains("add members in your chart"));
+        assertThat(check(cluster.useEmptyDir())).noneMatch(line -> line.contains("add members in your chart"));
+    }
+
     private static void addObstacles(RecordedCluster cluster) {
         cluster.setHookScript(RecordedCluster.REMOVING_HOOK)
                 .addFlag("--wal-dir=/elsewhere/wal")

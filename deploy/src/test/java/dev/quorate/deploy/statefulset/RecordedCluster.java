@@ -146,7 +146,7 @@ public final class RecordedCluster {
                 container.withArray("/env").addObject().put("name", name).put("value", value));
     }
 
-    RecordedCluster useEmptyDir() {
+    public RecordedCluster useEmptyDir() {
         return editSpecs(spec -> spec.withArray("/volumes")
                         .insertObject(0)
                         .put("name", "scratch")
