@@ -22,7 +22,7 @@ commands_for() { # CODE
 paste_lines() { # COMMANDS
   [[ -n $1 ]] || wrong "the diagnosis has no commands: $answer"
   note "pasted:"$'\n'"$1"
-  bash -c "$1" <<<"$password" >>"$work/said" 2>&1 || wrong "the printed commands have failed: $(tail -n 5 "$work/said")"
+  env --chdir="$work" bash -c "$1" <<<"$password" >>"$work/said" 2>&1 || wrong "the printed commands have failed: $(tail -n 5 "$work/said")"
 }
 
 # No other pod may be touched.
