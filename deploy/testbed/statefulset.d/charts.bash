@@ -77,7 +77,7 @@ story_chart_karmada() {
   before=$(list_pods)
   check_setup
   expect "$checked" 'would not work.*hostPath'
-  ! grep 'would work' <<<"$checked" || wrong 'check promises a repair that deletes the pod.'
+  ! grep -E 'would (probably )?work' <<<"$checked" || wrong 'check promises a repair that deletes the pod.'
   expect_refusal 'restart members because of a test' data-at-risk
   expect "$answer" hostPath
   expect_refusal 'restore cluster from latest because of a test' unsupported-installation
