@@ -62,11 +62,12 @@ public record MarkText(String text) {
     /// `run` takes the place of `after`.
     public static MarkText of(RunEvidence evidence, String run) {
         return new MarkText(of(evidence.mark(), run).text()
+                + line("log-term", evidence.logTerm())
                 + line("location", evidence.location().replaceAll("\\R", " ")));
     }
 
     public RunEvidence toRunEvidence() {
-        return new RunEvidence(toMark(), String.join(" ", only("location")));
+        return new RunEvidence(toMark(), number(only("log-term"), 0), String.join(" ", only("location")));
     }
 
     private static String line(Object... words) {

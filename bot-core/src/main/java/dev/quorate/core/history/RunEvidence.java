@@ -8,12 +8,13 @@ import java.util.Set;
 /// The history that a run must keep: what the cluster served before it, or what its source holds.
 ///
 /// - `mark`: has the term 0 if it was read from a file
+/// - `logTerm`: the term of the last entry in the log that belongs to such a file; otherwise 0
 /// - `location`: where that data was, for people: `in /var/lib/etcd on 10.0.1.1`
-public record RunEvidence(HistoryMark mark, String location) {
+public record RunEvidence(HistoryMark mark, long logTerm, String location) {
     /// The evidence of a database or a snapshot, whose last change may be unknown.
-    public static RunEvidence ofFile(Sighting end, Optional<StoredChange> last, String location) {
+    public static RunEvidence ofFile(Sighting end, Optional<StoredChange> last, long logTerm, String location) {
         var keys = last.map(KeyEvidence::of).orElse(KeyEvidence.NONE);
-        return new RunEvidence(new HistoryMark(end, 0, Set.of(), keys, Optional.empty()), location);
+        return new RunEvidence(new HistoryMark(end, 0, Set.of(), keys, Optional.empty()), logTerm, location);
     }
 
     public boolean isFromFile() {
@@ -25,6 +26,6 @@ public record RunEvidence(HistoryMark mark, String location) {
         var unconfirmed = isConfirmed ? mark.unconfirmed() : Optional.of(mark.sighting());
         var keys = later.evidence().keys().isEmpty() ? mark.evidence() : later.evidence();
         return new RunEvidence(
-                new HistoryMark(later.sighting(), later.term(), later.servedBy(), keys, unconfirmed), location);
+                new HistoryMark(later.sighting(), later.term(), later.servedBy(), keys, unconfirmed), 0, location);
     }
 }

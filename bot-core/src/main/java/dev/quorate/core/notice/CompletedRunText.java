@@ -13,6 +13,7 @@ import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -51,7 +52,8 @@ public final class CompletedRunText {
                 KeyResultText.of(progress, entries).orElse(done)
                         + DefragmentResultText.of(plan, entries)
                         + quorum
-                        + new ComparisonText(progress).describeForResult(),
+                        + new ComparisonText(progress).describeForResult()
+                        + noteUncheckedHistory(progress),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
@@ -71,6 +73,13 @@ public final class CompletedRunText {
                 .filter(seat -> after.stream().anyMatch(later -> later.peerUrl().equals(seat.peerUrl())))
                 .map(Arithmetic.Seat::where)
                 .toList();
+    }
+
+    /// Only a start can exchange a member's data unnoticed.
+    private static String noteUncheckedHistory(RunProgress progress) {
+        return !progress.startedHosts().isEmpty() && progress.historyAtEnd().orElse(null) instanceof Verdict.Unchecked
+                ? " The keys were not compared with those before the run."
+                : "";
     }
 
     private static String adviseIfMembersAreDown(List<RunEvent.Verified> verified) {

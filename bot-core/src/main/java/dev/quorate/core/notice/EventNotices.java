@@ -222,9 +222,11 @@ public final class EventNotices {
         if (event.already()) {
             return title + " was already done, so I changed nothing. Verified: " + event.proof();
         }
+        var isChecked = event.checks().map(RunEvent.Checks::passed).orElse(true);
+        var proof = (isChecked ? "Verified: " : "Not checked: ") + event.proof();
         return StepResultText.of(step.action(), now.plan().fingerprint())
-                .map(result -> result + ". Verified: " + event.proof())
-                .orElse("Verified: " + event.proof());
+                .map(result -> result + ". " + proof)
+                .orElse(proof);
     }
 
     private static String describeUndo(Step step, String title, RunEvent.Verified event) {

@@ -43,8 +43,8 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
     }
 
     /// - `started`: the hosts on which the run has started etcd
-    /// - `hasRestarted`: whether one of them was started after the mark was made
-    public Verdict check(HistoryMark mark, ClusterState observed, Set<Address> started, boolean hasRestarted)
+    /// - `termBeforeStart`: a term that their log had reached before that start; 0 if none is known
+    public Verdict check(HistoryMark mark, ClusterState observed, Set<Address> started, long termBeforeStart)
             throws InterruptedException {
         // The observation may be older than the mark, or than the replay of a member's log.
         var isSuspect = findContradiction(mark, observed).isPresent();
@@ -61,10 +61,9 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         var keys = compareKeys(mark, MemberData.of(seen, health), started);
         // A lone member elects itself at each start, in a term above the one in its log.
         if (keys instanceof Verdict.Unchecked
-                && hasRestarted
                 && health.voters().size() == 1
-                && mark.term() > 0
-                && health.term() == mark.term()) {
+                && health.term() > 0
+                && health.term() <= termBeforeStart) {
             return Verdict.never("etcd has started with another Raft log than it had");
         }
         return keys;

@@ -137,7 +137,8 @@ final class HistoryGuard {
     private Verdict check(
             RunEvidence evidence, RunProgress progress, ClusterState seen, Set<Address> started, boolean hasRestarted)
             throws InterruptedException {
-        var verdict = checker.check(evidence.mark(), seen, started, hasRestarted);
+        var term = hasRestarted && !evidence.isFromFile() ? evidence.mark().term() : evidence.logTerm();
+        var verdict = checker.check(evidence.mark(), seen, started, term);
         if (verdict instanceof Verdict.Not(var why, _)) {
             return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
                     + ". Delete nothing there" + describeBackups(progress));

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
@@ -34,6 +35,7 @@ final class PredictedCluster {
     private static final Version UNRESTRICTED = new Version(3, 7, 0);
 
     private final Plan plan;
+    private final ClusterState seen;
     private final ClusterHealth observed;
     private final Set<Address> stoppedHosts = new HashSet<>();
     private final Set<Url> startedPeers = new HashSet<>();
@@ -45,6 +47,7 @@ final class PredictedCluster {
 
     PredictedCluster(Plan plan, ClusterState seen) {
         this.plan = plan;
+        this.seen = seen;
         observed = seen.health();
         health = observed;
         id = plan.clusterId();
@@ -120,14 +123,17 @@ final class PredictedCluster {
                 !seat.voter());
     }
 
-    /// A member that did not answer gets the version that the plan is for.
+    /// A member that did not answer gets the version that its unit would start, or else that of the plan.
     private ClusterHealth.Health asHealthy(Member member) {
         if (observed instanceof ClusterHealth.Clear clear
                 && clear.health().get(member.id()) instanceof ClusterHealth.Healthy known) {
             return known;
         }
+        var installed = seen.facts(member.address())
+                .filter(facts -> facts.owner() instanceof HostView.Unit)
+                .flatMap(HostView.Facts::etcdVersion);
         var evidence = new Evidence(plan.observedAt(), "the plan", Duration.ZERO);
         return new ClusterHealth.Healthy(
-                evidence, Version.parse(plan.versions()).orElse(UNRESTRICTED), 0);
+                evidence, installed.or(() -> Version.parse(plan.versions())).orElse(UNRESTRICTED), 0);
     }
 }

@@ -64,7 +64,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
                     .map(voter -> locate(voter.address(), seen))
                     .sorted()
                     .toList();
-            return Optional.of(new RunEvidence(checker.readMark(seen, health), Amounts.list(places)));
+            return Optional.of(new RunEvidence(checker.readMark(seen, health), 0, Amounts.list(places)));
         }
         return readFurthestVoter(withPast.apply(observer.withAllData(seen)));
     }
@@ -86,7 +86,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var last = checker.etcd().readLastChange(snapshot);
         var end = new Sighting(
                 plan.clusterId(), last.map(StoredChange::revision).orElse(snapshot.revision()), 0, snapshot.at());
-        return RunEvidence.ofFile(end, last, "in the snapshot " + snapshot.fileName());
+        return RunEvidence.ofFile(end, last, 0, "in the snapshot " + snapshot.fileName());
     }
 
     /// A quorum that returns must have all that any of its members had applied.
@@ -113,10 +113,11 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         if (database.isEmpty() && log.isEmpty()) {
             return Optional.empty();
         }
+        var term = plan.makesItAnew() ? 0 : log.map(LogEnd::term).orElse(0L);
         var index = plan.makesItAnew() ? 0 : log.map(LogEnd::commit).orElse(0L);
         var end = new Sighting(
                 plan.clusterId(), database.map(DatabaseEnd::revision).orElse(0L), index, seen.at());
-        return Optional.of(RunEvidence.ofFile(end, database.flatMap(DatabaseEnd::newest), locate(host, seen)));
+        return Optional.of(RunEvidence.ofFile(end, database.flatMap(DatabaseEnd::newest), term, locate(host, seen)));
     }
 
     private static String locate(Address host, ClusterState seen) {

@@ -131,7 +131,7 @@ class HistoryGuardTest {
             bot.awaits(RunState.FAILED);
 
             bot.runs("restart members");
-            bot.awaits(RunState.DONE);
+            assertThat(bot.awaits(RunState.DONE).text()).contains("not compared with those before the run");
             assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Unchecked.class);
         }
     }

@@ -26,6 +26,9 @@ record Outcome(
         Optional<String> flaw,
         List<Sabotage> chances,
         String lastWords) {
+    static final String HALTED = "neither refused nor done";
+    static final String WENT_ON = "went on after the loss with ";
+
     static Outcome play(Row row, Sabotage sabotage, Path folder) {
         try (var site = new Site(row, folder)) {
             var command = site.arrange();
@@ -84,15 +87,13 @@ record Outcome(
             return Optional.of("done, but " + flaw.get());
         }
         if (sabotage.equals(Sabotage.NONE)) {
-            return isDone(end) || end instanceof Notice.Refused
-                    ? Optional.empty()
-                    : Optional.of("neither refused nor done");
+            return isDone(end) || end instanceof Notice.Refused ? Optional.empty() : Optional.of(HALTED);
         }
         if (!site.ports.hasHit()) {
             return Optional.of("the sabotage has missed its moment");
         }
         var changes = site.ports.listChangesAfterLoss();
-        return changes.isEmpty() ? Optional.empty() : Optional.of("went on after the loss with " + changes);
+        return changes.isEmpty() ? Optional.empty() : Optional.of(WENT_ON + changes);
     }
 
     private static List<Sabotage> listChances(Row row, Site site) {
