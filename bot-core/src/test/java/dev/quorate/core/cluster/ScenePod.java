@@ -22,14 +22,15 @@ public final class ScenePod {
                 "etcd",
                 Optional.of(true));
         var template = new PodTemplate(
-                "etcd",
-                image,
-                List.of(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty());
+                        "etcd",
+                        image,
+                        List.of(),
+                        new TreeMap<>(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty())
+                .withStorage(PodStorage.CLAIM);
         var isReady = state instanceof PodFacts.Running;
         var status = new PodFacts.Status(
                 uid,
