@@ -93,6 +93,12 @@ final class GrpcOutcomesTest {
     }
 
     @Test
+    void a_deadline_that_ends_on_the_server_first_is_a_timeout_too() {
+        assertThat(reply(Status.UNKNOWN.withDescription("context deadline exceeded"), REMOVE))
+                .isEqualTo(reply(Status.DEADLINE_EXCEEDED, REMOVE));
+    }
+
+    @Test
     void no_words_of_a_library_reach_a_person() {
         assertThat(TABLE)
                 .extracting(row -> words(reply(row.status(), REMOVE)))

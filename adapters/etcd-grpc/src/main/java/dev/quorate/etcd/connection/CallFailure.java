@@ -30,7 +30,11 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
                 return new CallFailure(code, Objects.toString(etcd.getMessage(), ""), causes);
             }
         }
-        return new CallFailure(status.getCode(), Objects.toString(status.getDescription(), ""), causes);
+        var text = Objects.toString(status.getDescription(), "");
+        // The server gets our deadline too. If its timer ends first, older releases send no code
+        // (etcd-io/etcd#8809).
+        var isLate = status.getCode() == Status.Code.UNKNOWN && text.equals("context deadline exceeded");
+        return new CallFailure(isLate ? Status.Code.DEADLINE_EXCEEDED : status.getCode(), text, causes);
     }
 
     public boolean mentions(String words) {
