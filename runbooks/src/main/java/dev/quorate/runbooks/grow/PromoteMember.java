@@ -23,12 +23,16 @@ public final class PromoteMember extends BuiltInRunbook {
 
     @Override
     public PodFit fitOnPods(Ask ask, ClusterState seen) {
-        return ObservedPod.all(seen).anyMatch(ObservedPod::isHeld) ? PodFit.NONE : PodFit.LEAVES_PODS_ALONE;
+        // A learner in a held pod would not restart. Another held pod may be waiting for this very promotion.
+        var isLearnerHeld = ObservedPod.all(seen)
+                .filter(ObservedPod::isHeld)
+                .anyMatch(pod -> pod.host().member().filter(Member::learner).isPresent());
+        return isLearnerHeld ? PodFit.NONE : PodFit.LEAVES_PODS_ALONE;
     }
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return Remedy.diagnose().withCaution("A pod is still held for a repair.");
+        return Remedy.diagnose().withCaution("The learner's pod is still held for a repair.");
     }
 
     @Override
