@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -9,6 +10,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.StateDrift;
 import java.util.Map;
@@ -59,7 +61,7 @@ public final class PlanWalk {
     }
 
     private Optional<Refusal> findObjection(StepAttempt attempt, ClusterHealth now) {
-        if (attempt.isReadOnly() || attempt.isUnguarded(now)) {
+        if (attempt.isReadOnly() || attempt.isUnguarded(now) || isAlreadyDone(attempt, now)) {
             return Optional.empty();
         }
         if (!(now instanceof ClusterHealth.Clear clear)) {
@@ -69,6 +71,14 @@ public final class PlanWalk {
         // The guard's own remedy is for a state that does not exist yet.
         return attempt.askGuard(attempt.action(), clear)
                 .map(objection -> refuse(attempt, objection.why(), Remedy.diagnose()));
+    }
+
+    /// The runner skips a step whose result holds, and asks no guard about it.
+    private boolean isAlreadyDone(StepAttempt attempt, ClusterHealth now) {
+        if (attempt.step().effects().quorum() instanceof Change.MoveLeader(var from, _)) {
+            return now instanceof ClusterHealth.Clear clear && !clear.leader().equals(from);
+        }
+        return now.equals(seen.health()) && attempt.verify(seen) instanceof Verdict.Holds;
     }
 
     private Optional<Refusal> findDrift(StepAttempt attempt, ClusterHealth before, ClusterHealth now) {

@@ -67,10 +67,9 @@ final class LostHistoryTest {
     }
 
     private Plan preview(String words) throws InterruptedException {
-        return ((Notice.PlanPreviewed) bot.reply("alice", "preview " + words))
-                .card()
-                .request()
-                .plan();
+        var reply = bot.reply("alice", "preview " + words);
+        assertThat(reply).as(reply.text()).isInstanceOf(Notice.PlanPreviewed.class);
+        return ((Notice.PlanPreviewed) reply).card().request().plan();
     }
 
     private String newestSnapshot() {
