@@ -1,10 +1,12 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.RunProgress;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What the comparison of the members' data after a finished run's last change has shown.
+/// What a finished run has found when it compared the members with each other, and with their earlier data.
 record ComparisonText(RunProgress run) {
     static final String NOT_PLANNED_TEXT = "No plan compared the members' data at the end.";
     private static final String NOT_MADE_TEXT = "The members' data could not be compared.";
@@ -21,8 +23,19 @@ record ComparisonText(RunProgress run) {
         return findOutcome() != Outcome.NOT_PLANNED;
     }
 
-    /// Returns a sentence with a leading space, or nothing.
+    /// Returns sentences with a leading space, or nothing.
     String describeForResult() {
+        return describeMembers() + describeUncheckedHistory().map(" "::concat).orElse("");
+    }
+
+    /// Only a start can exchange a member's data unnoticed.
+    Optional<String> describeUncheckedHistory() {
+        return !run.startedHosts().isEmpty() && run.historyAtEnd().orElse(null) instanceof Verdict.Unchecked
+                ? Optional.of("The keys were not compared with those before the run.")
+                : Optional.empty();
+    }
+
+    private String describeMembers() {
         return switch (findOutcome()) {
             case PASSED -> (areAllUp() ? " All members" : " The members that are up") + " hold " + describeSameData();
             case NOT_MADE -> " " + NOT_MADE_TEXT;

@@ -13,7 +13,6 @@ import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -45,15 +44,14 @@ public final class CompletedRunText {
                 : " " + HealthText.describeAtEnd(verified.getLast(), plan);
         var took = Duration.between(progress.permitted(), now);
         var done = plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + ".";
-        var again = " This plan only cleaned up, so your own command has not run yet. To get a plan for it, say"
-                + " `ask again "
+        var again = " This plan only " + (plan.onlyClears() ? "cleaned up" : "added the helpers")
+                + ", so your own command has not run yet. To get a plan for it, say `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
                 KeyResultText.of(progress, entries).orElse(done)
                         + DefragmentResultText.of(plan, entries)
                         + quorum
-                        + new ComparisonText(progress).describeForResult()
-                        + noteUncheckedHistory(progress),
+                        + new ComparisonText(progress).describeForResult(),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
@@ -61,7 +59,7 @@ public final class CompletedRunText {
                         + listFollowUps(plan)
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
-                        + (plan.onlyClears() ? again : adviseIfMembersAreDown(verified)));
+                        + (plan.onlyPrepares() ? again : adviseIfMembersAreDown(verified)));
     }
 
     /// Returns the hosts whose members the plan removes and adds again.
@@ -73,13 +71,6 @@ public final class CompletedRunText {
                 .filter(seat -> after.stream().anyMatch(later -> later.peerUrl().equals(seat.peerUrl())))
                 .map(Arithmetic.Seat::where)
                 .toList();
-    }
-
-    /// Only a start can exchange a member's data unnoticed.
-    private static String noteUncheckedHistory(RunProgress progress) {
-        return !progress.startedHosts().isEmpty() && progress.historyAtEnd().orElse(null) instanceof Verdict.Unchecked
-                ? " The keys were not compared with those before the run."
-                : "";
     }
 
     private static String adviseIfMembersAreDown(List<RunEvent.Verified> verified) {

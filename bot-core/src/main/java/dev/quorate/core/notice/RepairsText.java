@@ -37,6 +37,10 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
         if (compared.isPresent() || isRepaired) {
             items.add(compared.orElse(ComparisonText.NOT_PLANNED_TEXT));
         }
+        findLastChange()
+                .map(ComparisonText::new)
+                .flatMap(ComparisonText::describeUncheckedHistory)
+                .ifPresent(items::add);
         return items;
     }
 

@@ -321,7 +321,7 @@ public sealed interface DataCheck extends Check {
     private static boolean hasOnlySharedWrites(ClusterState seen, Address host) {
         return seen.database(host)
                 .map(stored -> stored.shared() == Shared.YES || stored.revision() <= 1)
-                .orElseGet(() -> seen.wal(host).isEmpty());
+                .orElseGet(() -> seen.data(host).isPresent() && seen.wal(host).isEmpty());
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberQuota;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,7 +36,7 @@ public sealed interface KeyCheck extends Check {
                     seen,
                     health -> MemberDatabase.ofVoters(seen, health).stream()
                             .flatMap(database -> findShortage(database).stream())
-                            .findFirst()
+                            .max(Comparator.comparing(Verdict.Not.class::isInstance))
                             .orElse(Verdict.holds(words())));
         }
 
@@ -45,9 +46,11 @@ public sealed interface KeyCheck extends Check {
             var needed = PAGE_OVERHEAD * bytes;
 
             var isAssumed = database.quota().isEmpty() && quota.source() == MemberQuota.Source.DEFAULT;
-            if (!MemberQuota.isNearlyFull(Math.max(database.fileBytes(), database.usedBytes() + needed), limit)
-                    || (isAssumed && bytes <= ORDINARY_WRITE_BYTES)) {
+            if (!MemberQuota.isNearlyFull(Math.max(database.fileBytes(), database.usedBytes() + needed), limit)) {
                 return Optional.empty();
+            }
+            if (isAssumed && bytes <= ORDINARY_WRITE_BYTES) {
+                return Optional.of(Verdict.unchecked("I cannot read the quota of " + database.where()));
             }
             return Optional.of(Verdict.never("the keys need up to " + Amounts.bytes(needed) + ", and the database of "
                     + database.where() + " has " + Amounts.bytes(database.fileBytes()) + " of its quota of "

@@ -220,6 +220,11 @@ public record Plan(
         return steps.getLast().after() instanceof HostCheck.Cleared;
     }
 
+    /// Whether its request can be planned only after it. It clears, or it makes the volumes of pods readable.
+    public boolean onlyPrepares() {
+        return onlyClears() || steps.getLast().after() instanceof PodCheck.ShellContainerRuns;
+    }
+
     /// Whether the plan only stops etcd on a host and keeps it stopped. It takes no side on which data is the
     /// cluster's.
     public boolean onlyStops() {

@@ -150,12 +150,20 @@ public sealed interface VolumeCheck extends Check {
                             .findFirst())
                     .map(newer -> halt(host + " has " + newer + ", and this restore would go back to revision "
                             + revision + ". The card did not say so"))
-                    .orElseGet(() -> Verdict.holds(words()));
+                    .orElseGet(() -> data.damaged()
+                            ? Verdict.unchecked(
+                                    "I found no newer data, but the write-ahead log on " + host + " is damaged")
+                            : Verdict.holds(words()));
         }
     }
 
     private static Verdict requireAll(Stream<Verdict> verdicts, String words) {
-        return verdicts.filter(Verdict.Not.class::isInstance).findFirst().orElseGet(() -> Verdict.holds(words));
+        var unproven = verdicts.filter(one -> !(one instanceof Verdict.Holds)).toList();
+        return unproven.stream()
+                .filter(Verdict.Not.class::isInstance)
+                .findFirst()
+                .or(() -> unproven.stream().findFirst())
+                .orElseGet(() -> Verdict.holds(words));
     }
 
     private static Verdict halt(String why) {

@@ -115,6 +115,7 @@ public final class RevisionTracker {
         try {
             for (var checks = 0; checks < MAX_CHECKS && canCheck(seen, memory); checks++) {
                 var outcome = check(seen, memory, new HistoryChecker(cluster.etcd(), clock));
+                var isCompared = memory.mark().isPresent() && !(outcome.result() instanceof HistoryChecker.Undecided);
                 var isStored = storeIfUnchanged(outcome, memory, cluster.inventory());
                 memory = recall(cluster.inventory());
                 if (outcome.result() instanceof HistoryChecker.Undecided && canCheck(seen, memory)) {
@@ -122,7 +123,7 @@ public final class RevisionTracker {
                 }
                 if (isStored || !(outcome.result() instanceof HistoryChecker.Broke)) {
                     noteProcesses(seen, outcome.result(), isStored);
-                    return addPast(seen, memory, !(outcome.result() instanceof HistoryChecker.Undecided));
+                    return addPast(seen, memory, isCompared);
                 }
             }
         } catch (InterruptedException _) {

@@ -92,6 +92,12 @@ final class PodCheckRows {
                 Arguments.of("source unread", source, held(true, ENDED), "not", "cannot read"),
                 Arguments.of("same", nothingNewer, stored(50, 0, false), "holds", "no data after"),
                 Arguments.of("newer", nothingNewer, stored(51, 0, false), "never", "revision 51"),
+                Arguments.of(
+                        "damaged rival",
+                        nothingNewer,
+                        stored(40, 0, false).host(2, host -> host.damaged = true),
+                        "unchecked",
+                        "is damaged"),
                 Arguments.of("rival unread", nothingNewer, held(true, ENDED), "not", "cannot read"),
                 Arguments.of("too small", space, held(true, ENDED), "not", "Enlarge its claim"));
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -151,7 +152,16 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         return " [" + event.evidence().source() + " at "
                 + Timestamps.formatToMilli(event.evidence().at()) + " in "
                 + Amounts.duration(event.evidence().took()) + "; "
-                + event.quorum().words() + "]";
+                + event.quorum().words() + describeHistory(event) + "]";
+    }
+
+    private static String describeHistory(RunEvent.Verified event) {
+        return switch (event.checks().flatMap(RunEvent.Checks::history).orElse(null)) {
+            case null -> "";
+            case Verdict.Holds(var proof) -> "; " + proof;
+            case Verdict.Unchecked(var why) -> "; " + why;
+            case Verdict.Not(var why, _) -> "; " + why;
+        };
     }
 
     private String stepTitle(Mark mark) {

@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.PauseLimit;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -180,7 +181,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 "Raise the failure threshold of etcd's liveness probe in RKE2's configuration, and restart RKE2 there."
                         + online;
             case POD_PROBE ->
-                "Raise the probe's `failureThreshold` in the StatefulSet, wait for its rollout, and ask again.";
+                ObservedPod.all(one.seen())
+                                .allMatch(pod -> pod.facts().storage().followsPod())
+                        ? "Raise the probe's `failureThreshold` in the StatefulSet, wait for its rollout, and ask"
+                                + " again."
+                        : "Do not change the probe yet, because new pods may not have the data. Ask `diagnose`.";
             case K3S -> offline;
             case K3S_OR_RKE2 ->
                 offline + " For RKE2, set `managed-by: rke2` in my configuration instead, and ask again.";
