@@ -1,5 +1,6 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
@@ -12,6 +13,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
@@ -51,11 +53,37 @@ final class StatefulSetGuard {
         var hasRole = ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
         return switch (runbook.fitOnPods(ask, seen)) {
             case NONE -> refuse(seen, "I have no plan for that in a StatefulSet.", runbook.adviseOnPods(ask, seen));
-            case CHANGES_PODS -> hasRole ? runbook.plan(ask, seen) : printPlan(runbook, ask, seen);
+            case CHANGES_PODS -> hasRole ? readVolumesFirst(runbook.plan(ask, seen)) : printPlan(runbook, ask, seen);
             case CHANGES_PODS_OR_ADVISES ->
                 hasRole ? runbook.plan(ask, seen) : refuse(seen, NO_ROLE, runbook.adviseOnPods(ask, seen));
             case LEAVES_PODS_ALONE -> runbook.plan(ask, seen);
         };
+    }
+
+    /// A run works only on the cluster whose id is on its card. If only the volumes have that id, the helpers that read
+    /// them get a plan of their own.
+    private static Planned readVolumesFirst(Planned planned) {
+        if (!(planned instanceof Plan plan && plan.clusterId().equals(new ClusterId(0)))) {
+            return planned;
+        }
+        var helpers = plan.steps().stream()
+                .filter(step -> step.after() instanceof PodCheck.ShellContainerRuns)
+                .toList();
+        var why = Remark.of(
+                Remark.Kind.NOTE,
+                "I have never seen this cluster serve, so I must read its volumes before I can plan the recovery."
+                        + " This plan stops nothing. Ask again when it is done.");
+        return new Plan(
+                "read the volumes of " + plan.ask().cluster(),
+                plan.ask(),
+                plan.clusterId(),
+                plan.versions(),
+                plan.observedAt(),
+                plan.fingerprint(),
+                plan.start(),
+                plan.focus(),
+                new Remarks(List.of(why)),
+                helpers);
     }
 
     /// A plan that changes no pod, such as the promotion of a learner, needs no Role.

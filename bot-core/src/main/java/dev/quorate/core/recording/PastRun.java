@@ -292,7 +292,7 @@ record PastRun(
         if (!plan.hostsBySplitSide().isEmpty()) {
             return Kind.SPLIT_RECOVERY;
         }
-        return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;
+        return (plan.ask().runbook().startsWith("recover-") && !plan.onlyPrepares()) ? Kind.RECOVERY : Kind.ORDINARY;
     }
 
     private static Optional<ClusterId> findReplacedId(Plan plan) {

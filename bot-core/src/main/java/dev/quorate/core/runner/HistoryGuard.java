@@ -26,6 +26,7 @@ final class HistoryGuard {
     private final Plan plan;
     private final SourceReader source;
     private final RunEvidenceChecker checker;
+    private final StartedDataCheck startedData;
     private final RunEvidenceStore store;
 
     /// The hosts whose voters were compared since their last start. A bot that has restarted compares all again.
@@ -37,6 +38,7 @@ final class HistoryGuard {
         this.plan = source.plan();
         this.source = source;
         this.checker = source.checker();
+        this.startedData = new StartedDataCheck(source.observer(), source.withPast());
         this.store = store;
     }
 
@@ -75,6 +77,19 @@ final class HistoryGuard {
         return Optional.empty();
     }
 
+    /// Like `checkAfter`, for a step whose own check has passed. That may have seen no more than a process.
+    Optional<Verdict> checkAfterSuccess(RunProgress progress, StepAttempt attempt, ClusterState seen)
+            throws InterruptedException {
+        if (!attempt.mark().isUndo() && attempt.step().effects().starts().isPresent()) {
+            var evidence = store.read();
+            var loss = evidence.isPresent() ? startedData.findLoss(attempt, seen) : Optional.<String>empty();
+            if (loss.isPresent()) {
+                return Optional.of(reportLoss(loss.get(), evidence.orElseThrow(), progress));
+            }
+        }
+        return checkAfter(progress, attempt, seen);
+    }
+
     /// Returns whether the data is still there after this step. Empty if the step does not call for that check.
     Optional<Verdict> checkAfter(RunProgress progress, StepAttempt attempt, ClusterState seen)
             throws InterruptedException {
@@ -105,9 +120,7 @@ final class HistoryGuard {
     String describeLossAfterAbort(RunProgress progress, ClusterState seen) throws InterruptedException {
         var evidence = store.read();
         // The abort of a recovery or a restore may be meant to bring back other data than that of its source.
-        var servesSource = SourceReader.hasBegunStart(progress)
-                && seen.health() instanceof ClusterHealth.Clear health
-                && health.id().equals(plan.clusterId());
+        var servesSource = SourceReader.hasBegunStart(progress) && servesPlannedId(seen);
         if (evidence.isEmpty() || !(source.keepsWhatServes() || servesSource)) {
             return "";
         }
@@ -140,11 +153,24 @@ final class HistoryGuard {
         var term = hasRestarted && !evidence.isFromFile() ? evidence.mark().term() : evidence.logTerm();
         var verdict = checker.check(evidence.mark(), seen, started, term);
         if (verdict instanceof Verdict.Not(var why, _)) {
-            return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
-                    + ". Delete nothing there" + describeBackups(progress));
+            return reportLoss(why, evidence, progress);
         }
         compared.addAll(findVoting(started, seen));
-        return verdict;
+        // A restore compacts the history, so a few writes may leave no key to compare. But only its data has this id.
+        var isRestored = plan.makesItAnew() && servesPlannedId(seen);
+        return isRestored && verdict instanceof Verdict.Unchecked
+                ? Verdict.holds("the cluster has the id and the revision of the restored data")
+                : verdict;
+    }
+
+    private boolean servesPlannedId(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.id().equals(plan.clusterId());
+    }
+
+    private Verdict reportLoss(String why, RunEvidence evidence, RunProgress progress) {
+        return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
+                + ". Delete nothing there" + describeBackups(progress));
     }
 
     /// Names the copies that the run has made of that same data.

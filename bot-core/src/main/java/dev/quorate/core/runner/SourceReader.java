@@ -30,7 +30,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
     /// Whether the evidence must be read before this step acts. That is the first change, except for a member's files.
     /// Those may be readable only once etcd has stopped, so they are read before anything writes to them.
     boolean isDue(RunProgress progress, StepAttempt attempt) {
-        if (findSnapshotName().isPresent() || keepsWhatServes()) {
+        if (findSnapshotPath().isPresent() || keepsWhatServes()) {
             return progress.isFirstChange(attempt.mark());
         }
         var action = attempt.action();
@@ -47,10 +47,10 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
 
     /// Empty if the source cannot be read.
     Optional<RunEvidence> read(ClusterState seen) throws InterruptedException {
-        var snapshot = findSnapshotName();
+        var snapshot = findSnapshotPath();
         if (snapshot.isPresent()) {
             return checker.etcd().listSnapshots().stream()
-                    .filter(one -> one.fileName().equals(snapshot.get()))
+                    .filter(one -> one.path().equals(snapshot.get()))
                     .findFirst()
                     .map(this::readSnapshot);
         }
@@ -76,7 +76,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
                 && plan.clusterId().hex().equals(plan.fingerprint().facts().get("cluster"));
     }
 
-    private Optional<String> findSnapshotName() {
+    private Optional<String> findSnapshotPath() {
         return plan.actions(Action.SendSnapshot.class)
                 .map(Action.SendSnapshot::fileName)
                 .findFirst();

@@ -272,7 +272,7 @@ public final class StepRunner implements AutoCloseable {
             notNowPauses.onMemberStarted();
         }
         journal.finishStep(mark);
-        var kept = history.checkAfter(run.progress(), attempt, seen);
+        var kept = history.checkAfterSuccess(run.progress(), attempt, seen);
         if (kept.orElse(null) instanceof Verdict.Not(var why, _)) {
             return carryOut(
                     attempt,

@@ -3,7 +3,6 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -105,12 +104,6 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
     /// For a recovery from a pod that is unread.
     Remark describeSource(SurvivingMember chosen) {
         var unread = "I read the volume of " + chosen.address() + " only after the approval. ";
-        if (chosen.log().cluster().equals(new ClusterId(0))) {
-            return Remark.of(
-                    Remark.Kind.NOTE,
-                    unread + "I have never seen this cluster serve, so this run halts once it has read the cluster's"
-                            + " id. Then say `abort`, and ask again.");
-        }
         var revision = expectedRevision(chosen);
         return Remark.of(
                 Remark.Kind.NOTE,

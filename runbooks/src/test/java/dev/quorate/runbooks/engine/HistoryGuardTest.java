@@ -8,6 +8,7 @@ import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -92,7 +93,7 @@ class HistoryGuardTest {
             bot.runs("recover cluster from 10.0.1.1");
 
             assertThat(awaitMissingData(bot, 0)).contains("I copied that data to /var/lib/etcd2/member.");
-            assertThat(bot.kinds()).doesNotContain("SetAside", "AddLearner");
+            assertThat(bot.kinds()).endsWith("StartAlone");
             bot.says("alice", "abort");
             assertThat(bot.awaits(RunState.FAILED).text()).contains("Data is missing");
         }
@@ -112,9 +113,30 @@ class HistoryGuardTest {
             bot.runs("recover cluster from 10.0.1.1");
 
             awaitMissingData(bot, 0);
+            assertThat(bot.kinds()).endsWith("UnmaskAndStart");
             bot.says("alice", "abort");
             bot.awaits(RunState.FAILED);
             assertThat(bot.answer("alice", "diagnose")).contains("lost data");
+        }
+    }
+
+    @Test
+    void a_joint_start_does_not_go_on_after_a_member_has_started_empty() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var machines = machinesOf(bot);
+            IntStream.of(1, 2, 3).forEach(bot.cluster::kill);
+            bot.interceptor.before("Start", () -> {
+                bot.clock.advance(Duration.ofSeconds(2));
+                machines.emptyDisk(2);
+            });
+
+            bot.runs("recover cluster from 10.0.1.1");
+
+            assertThat(awaitMissingData(bot, 0)).contains("etcd on 10.0.1.2 has started without its data");
+            var told = bot.told();
+            bot.says("alice", "retry");
+            awaitMissingData(bot, told);
+            assertThat(bot.kinds()).containsOnlyOnce("Start");
         }
     }
 

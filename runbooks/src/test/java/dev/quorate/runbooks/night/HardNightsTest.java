@@ -33,7 +33,6 @@ class HardNightsTest {
         200096 | a removed member has more than the snapshot          | move the backup into place
         200298 | a recovery needs a higher quota on every host        | 10.0.1.2 and 10.0.1.3, raise quota-backend-bytes
         200310 | a recovery's backup has more than its survivor       | move the backup into place
-        700618 | a removed member is listed again during its removal  | The member that I removed is listed again
         701249 | one host has another version and a low quota         | raise quota-backend-bytes
         702186 | a backup has more than the survivor, which runs      | move the backup into place
         702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.

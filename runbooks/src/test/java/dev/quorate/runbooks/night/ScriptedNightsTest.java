@@ -43,10 +43,25 @@ class ScriptedNightsTest {
                         Optional.empty(),
                         new Task(Operation.RECOVER, 3),
                         List.of(halted(Kind.BOT_DISK_FULL.on(0)), after(Kind.LOSE_DISK.on(3))),
-                        Optional.of(new Stop(44, "resume")),
+                        Optional.of(new Stop(32, "resume")),
                         "retry",
                         true),
                 "done: restore cluster");
+    }
+
+    @Test
+    void a_removed_member_is_listed_again_during_its_removal() {
+        endsWell(
+                new Night(
+                        700_618,
+                        new Cluster(3, "3.5.36", false, false, true),
+                        Optional.empty(),
+                        new Task(Operation.REMOVE, 2),
+                        List.of(during(54, Kind.WIPE.on(3)), during(54, Kind.WIPE.on(1))),
+                        Optional.empty(),
+                        "abort",
+                        false),
+                "The member that I removed is listed again");
     }
 
     @Test

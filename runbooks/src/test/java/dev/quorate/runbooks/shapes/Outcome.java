@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.shapes;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.rehearsal.ClusterShape;
 import dev.quorate.core.rehearsal.Sabotage;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,15 +26,12 @@ record Outcome(
         Optional<String> flaw,
         List<Sabotage> chances,
         String lastWords) {
-    static final String HALTED = "neither refused nor done";
-    static final String WENT_ON = "went on after the loss with ";
-
     static Outcome play(Row row, Sabotage sabotage, Path folder) {
         try (var site = new Site(row, folder)) {
             var command = site.arrange();
             site.ports.arm(sabotage);
             var end = askAndApprove(site.bot, command);
-            if (isDone(end) && onlyCleansUp(site.bot.newestRun().plan())) {
+            if (isDone(end) && site.bot.newestRun().plan().onlyPrepares()) {
                 end = askAndApprove(site.bot, command);
             }
             if (Boolean.getBoolean("shapes.transcript")) {
@@ -58,6 +55,7 @@ record Outcome(
         if (!(answer instanceof Notice.CardShown(var card))) {
             return answer;
         }
+        bot.clock.advance(Duration.ofSeconds(2));
         bot.approve(card);
         return bot.awaitNotice(notice -> notice instanceof Notice.RunChanged changed
                 && changed.run().equals(card.run())
@@ -75,25 +73,29 @@ record Outcome(
         return end instanceof Notice.RunChanged changed && changed.state() == RunState.DONE;
     }
 
-    private static boolean onlyCleansUp(Plan plan) {
-        return plan.steps().stream()
-                .map(Step::action)
-                .allMatch(action -> action instanceof Action.RemoveDropIn || action instanceof Action.Reload);
-    }
-
     private static Optional<String> judge(Site site, Sabotage sabotage, Notice end) {
         var flaw = isDone(end) ? site.findFlaw() : Optional.<String>empty();
         if (flaw.isPresent()) {
             return Optional.of("done, but " + flaw.get());
         }
+        if (sabotage.equals(Sabotage.NONE) && isDone(end)) {
+            return findMissingProof(site.bot.newestRun());
+        }
         if (sabotage.equals(Sabotage.NONE)) {
-            return isDone(end) || end instanceof Notice.Refused ? Optional.empty() : Optional.of(HALTED);
+            return end instanceof Notice.Refused ? Optional.empty() : Optional.of("neither refused nor done");
         }
         if (!site.ports.hasHit()) {
             return Optional.of("the sabotage has missed its moment");
         }
         var changes = site.ports.listChangesAfterLoss();
-        return changes.isEmpty() ? Optional.empty() : Optional.of(WENT_ON + changes);
+        return changes.isEmpty() ? Optional.empty() : Optional.of("went on after the loss with " + changes);
+    }
+
+    private static Optional<String> findMissingProof(RunProgress run) {
+        var needsProof = !run.startedHosts().isEmpty() && run.quorum().holds();
+        return !needsProof || run.historyAtEnd().orElse(null) instanceof Verdict.Holds
+                ? Optional.empty()
+                : Optional.of("done without a proof of its history: " + run.historyAtEnd());
     }
 
     private static List<Sabotage> listChances(Row row, Site site) {

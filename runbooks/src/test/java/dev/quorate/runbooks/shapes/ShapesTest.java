@@ -161,22 +161,7 @@ final class ShapesTest {
     private static void assertFlawless(List<Outcome> outcomes) {
         assertThat(outcomes)
                 .isNotEmpty()
-                .filteredOn(one -> one.flaw().isPresent() && !isKnownLimit(one))
+                .filteredOn(one -> one.flaw().isPresent())
                 .isEmpty();
-    }
-
-    /// The two limits that docs/operating/data-safety.md names. Neither excuses a run that is wrongly done.
-    private static boolean isKnownLimit(Outcome outcome) {
-        var row = outcome.row();
-        var occasion = row.get(Occasion.class);
-        var flaw = outcome.flaw().orElseThrow();
-        if (row.get(Runner.class) == Runner.STATEFUL_SET) {
-            return occasion == Occasion.RECOVER_STOPPED
-                    && row.get(Row.Past.class) == Row.Past.UNSEEN
-                    && flaw.equals(Outcome.HALTED);
-        }
-        return List.of(Occasion.RESTORE, Occasion.RESTORE_LOST, Occasion.RECOVER_STOPPED)
-                        .contains(occasion)
-                && flaw.startsWith(Outcome.WENT_ON);
     }
 }
