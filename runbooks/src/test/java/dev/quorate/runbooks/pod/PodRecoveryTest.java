@@ -180,9 +180,10 @@ class PodRecoveryTest {
         IntStream.range(0, 3).forEach(pods::hold);
         bot.waitAWhile();
 
-        stage.run(RECOVER, RunState.NEEDS_PERSON);
-        assertThat(stage.remarks()).anyMatch(words -> words.contains("this run halts"));
-        stage.say("abort", RunState.FAILED);
+        stage.run(RECOVER, RunState.DONE);
+        assertThat(bot.awaits(RunState.DONE).text()).contains("read the volumes of", "say `ask again ");
+        assertThat(bot.newestRun().plan().steps())
+                .noneMatch(step -> step.effects().stops());
 
         stage.run(RECOVER, RunState.DONE);
         stage.assertServesAllWrites(3);
