@@ -63,11 +63,16 @@ public record MarkText(String text) {
     public static MarkText of(RunEvidence evidence, String run) {
         return new MarkText(of(evidence.mark(), run).text()
                 + line("log-term", evidence.logTerm())
+                + line("missed", evidence.wasMissed())
                 + line("location", evidence.location().replaceAll("\\R", " ")));
     }
 
     public RunEvidence toRunEvidence() {
-        return new RunEvidence(toMark(), number(only("log-term"), 0), String.join(" ", only("location")));
+        return new RunEvidence(
+                toMark(),
+                number(only("log-term"), 0),
+                String.join(" ", only("location")),
+                Boolean.parseBoolean(only("missed").getFirst()));
     }
 
     private static String line(Object... words) {

@@ -10,11 +10,20 @@ import java.util.Set;
 /// - `mark`: has the term 0 if it was read from a file
 /// - `logTerm`: the term of the last entry in the log that belongs to such a file; otherwise 0
 /// - `location`: where that data was, for people: `in /var/lib/etcd on 10.0.1.1`
-public record RunEvidence(HistoryMark mark, long logTerm, String location) {
+/// - `wasMissed`: whether a check has missed that history, and none has found it since
+public record RunEvidence(HistoryMark mark, long logTerm, String location, boolean wasMissed) {
+    public RunEvidence(HistoryMark mark, long logTerm, String location) {
+        this(mark, logTerm, location, false);
+    }
+
     /// The evidence of a database or a snapshot, whose last change may be unknown.
     public static RunEvidence ofFile(Sighting end, Optional<StoredChange> last, long logTerm, String location) {
         var keys = last.map(KeyEvidence::of).orElse(KeyEvidence.NONE);
         return new RunEvidence(new HistoryMark(end, 0, Set.of(), keys, Optional.empty()), logTerm, location);
+    }
+
+    public RunEvidence missed(boolean isMissed) {
+        return new RunEvidence(mark, logTerm, location, isMissed);
     }
 
     public boolean isFromFile() {

@@ -123,6 +123,7 @@ record PlanRiskText(Plan plan) {
     /// The runner compares the keys that a quorum serves before and after the plan. That needs the revisions of etcd 3.
     private boolean canRunProveKeptData() {
         return plan.generation() == Generation.V3
+                && !plan.fingerprint().isSplit()
                 && plan.start().quorum().holds()
                 && plan.forecast().last().holds();
     }

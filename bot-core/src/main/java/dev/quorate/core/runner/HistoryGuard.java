@@ -153,7 +153,16 @@ final class HistoryGuard {
         var term = hasRestarted && !evidence.isFromFile() ? evidence.mark().term() : evidence.logTerm();
         var verdict = checker.check(evidence.mark(), seen, started, term);
         if (verdict instanceof Verdict.Not(var why, _)) {
+            store.save(evidence.missed(true));
             return reportLoss(why, evidence, progress);
+        }
+        if (evidence.wasMissed()) {
+            // Writes and a compaction can remove every sign of a loss, so only a proof ends it.
+            if (verdict instanceof Verdict.Unchecked) {
+                return reportLoss(
+                        "I saw it gone earlier in this run, and cannot prove that it is back", evidence, progress);
+            }
+            store.save(evidence.missed(false));
         }
         compared.addAll(findVoting(started, seen));
         // A restore compacts the history, so a few writes may leave no key to compare. But only its data has this id.
@@ -170,7 +179,8 @@ final class HistoryGuard {
 
     private Verdict reportLoss(String why, RunEvidence evidence, RunProgress progress) {
         return Verdict.never("Data is missing: " + why + ". Before this run, the data was " + evidence.location()
-                + ". Delete nothing there" + describeBackups(progress));
+                + ". Delete nothing there" + describeBackups(progress)
+                + ". Stop the clients if you can, because a repair may discard what they write now");
     }
 
     /// Names the copies that the run has made of that same data.
@@ -178,7 +188,7 @@ final class HistoryGuard {
         var done = plan.with(plan.steps().subList(0, progress.verified()));
         var sentences = source.keepsWhatServes()
                 ? done.actions(Action.SaveSnapshot.class)
-                        .map(save -> ". I saved that data as the snapshot " + save.fileName())
+                        .map(save -> ". The snapshot " + save.fileName() + " has the data from the start of this run")
                 : done.actions(Action.CopyData.class)
                         .map(copy -> ". I copied that data to " + copy.dataDirectory() + "/member." + copy.suffix()
                                 + " on " + copy.host());

@@ -89,7 +89,8 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         return RunEvidence.ofFile(end, last, 0, "in the snapshot " + snapshot.fileName());
     }
 
-    /// A quorum that returns must have all that any of its members had applied.
+    /// A quorum that returns must have all that any of its members had applied. The files of one that answers may be
+    /// unread.
     private Optional<RunEvidence> readFurthestVoter(ClusterState seen) {
         var started = plan.steps().stream()
                 .map(Step::effects)
@@ -99,11 +100,17 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
                         started,
                         seen.answered().stream().map(view -> view.endpoint().address()))
                 .filter(host -> seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(plan.clusterId())))
+                .filter(this::keepsDataOn)
                 .distinct()
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
-                .findFirst()
-                .flatMap(host -> readFiles(host, seen));
+                .flatMap(host -> readFiles(host, seen).stream())
+                .findFirst();
+    }
+
+    private boolean keepsDataOn(Address host) {
+        return plan.actions(Action.SetAside.class)
+                .noneMatch(aside -> aside.host().equals(host));
     }
 
     /// etcd 2 has only a log, and a restore keeps only the database.

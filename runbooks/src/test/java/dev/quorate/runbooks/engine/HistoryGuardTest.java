@@ -27,7 +27,7 @@ class HistoryGuardTest {
                     .contains(
                             "the cluster is at revision 1,",
                             "the data was in /var/lib/etcd2 on 10.0.1.1",
-                            "I saved that data as the snapshot prod-eu-");
+                            "The snapshot prod-eu-");
             bot.says("alice", "abort");
             assertThat(bot.awaits(RunState.FAILED).text()).contains("Data is missing");
         }
@@ -137,6 +137,40 @@ class HistoryGuardTest {
             bot.says("alice", "retry");
             awaitMissingData(bot, told);
             assertThat(bot.kinds()).containsOnlyOnce("Start");
+        }
+    }
+
+    @Test
+    void a_start_that_ends_an_outage_is_proven_although_the_furthest_member_runs() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            machinesOf(bot);
+            bot.cluster.kill(3);
+            bot.cluster.write();
+            bot.cluster.kill(2);
+
+            bot.runs("start member 10.0.1.3");
+
+            bot.awaits(RunState.DONE);
+            assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Holds.class);
+        }
+    }
+
+    @Test
+    void a_loss_whose_signs_are_gone_still_halts_a_retry() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            machines.useStaticList();
+            bot.interceptor.before("Start", () -> machines.emptyDisk(1));
+            bot.runs(RESTART);
+            awaitMissingData(bot, 0);
+
+            bot.cluster.kill(1);
+            bot.cluster.revive(1);
+            writeAndCompact(bot, machines);
+            var told = bot.told();
+            bot.says("alice", "retry");
+
+            assertThat(awaitMissingData(bot, told)).contains("cannot prove that it is back");
         }
     }
 
