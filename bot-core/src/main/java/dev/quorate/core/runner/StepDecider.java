@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.RefusedStartText;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.run.HaltCode;
@@ -30,6 +32,7 @@ import dev.quorate.core.runner.StepDecision.Yield;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /// Decides whether a step may act, and what the answer to its action means. It reads more where the first observation
@@ -109,13 +112,24 @@ final class StepDecider {
         if (!mark.isUndo() && RebootRecovery.evaluateNextPrecondition(progress, seen) instanceof Verdict.Not unmet) {
             return onUnmetPrecondition(progress, attempt, seen, unmet);
         }
+        return afterLastReadings(progress, attempt, seen);
+    }
+
+    /// The history and the preflight checks are read at the same time, because each mostly waits.
+    private StepDecision afterLastReadings(RunProgress progress, StepAttempt attempt, ClusterState seen)
+            throws InterruptedException {
+        var mark = attempt.mark();
         var readsHistory = history.isDue(progress, attempt, seen);
-        var loss = readsHistory ? history.prepare(progress, mark, seen) : Optional.<String>empty();
-        if (loss.isPresent()) {
-            return failOrVoid(progress, StepFailure.DATA_MISSING, loss.get());
-        }
-        if (preflight.isDue(progress, mark)) {
-            return afterPreflight(progress, seen);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var readiness =
+                    preflight.isDue(progress, mark) ? threads.submit(() -> preflight.checkFrom(mark, seen)) : null;
+            var loss = readsHistory ? history.prepare(progress, mark, seen) : Optional.<String>empty();
+            if (loss.isPresent()) {
+                return failOrVoid(progress, StepFailure.DATA_MISSING, loss.get());
+            }
+            if (readiness != null) {
+                return afterPreflight(progress, BatchRunner.await(readiness));
+            }
         }
         // Reading takes time, so the step begins again, with a new observation if this one has aged.
         return readsHistory || run.isStopRequested() ? new Yield() : new Act(seen);
@@ -152,8 +166,7 @@ final class StepDecider {
     }
 
     /// A preflight check takes time, so the step begins again after it, with a new observation if this one has aged.
-    private StepDecision afterPreflight(RunProgress progress, ClusterState seen) throws InterruptedException {
-        var readiness = preflight.checkFrom(progress.mark(), seen);
+    private StepDecision afterPreflight(RunProgress progress, Readiness readiness) throws InterruptedException {
         if (readiness.isReady()) {
             return new Yield();
         }
