@@ -103,7 +103,9 @@ final class HistoryGuard {
             compared.remove(effects.host().orElseThrow());
         }
         var isLast = attempt.mark().step() == plan.steps().size();
-        if (!isLast && !effects.runsUnit() && compared.containsAll(findVoting(started, seen))) {
+        // Only voters are asked for their keys, so a learner is compared after its promotion.
+        var hasStartedVoter = effects.runsUnit() && !isLearner(effects.host().orElseThrow(), seen);
+        if (!isLast && !hasStartedVoter && compared.containsAll(findVoting(started, seen))) {
             return Optional.empty();
         }
         var evidence = store.read();
@@ -137,6 +139,11 @@ final class HistoryGuard {
     /// A cluster that serves before the source's first start has the data that the plan replaces.
     private static boolean mustBeServed(RunEvidence evidence, Set<Address> started) {
         return !evidence.isFromFile() || !started.isEmpty();
+    }
+
+    private static boolean isLearner(Address host, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.learners().stream().anyMatch(learner -> learner.isAt(host));
     }
 
     private static List<Address> findVoting(Set<Address> hosts, ClusterState seen) {
