@@ -167,7 +167,7 @@ final class HistoryGuard {
             // Writes and a compaction can remove every sign of a loss, so only a proof ends it.
             if (verdict instanceof Verdict.Unchecked) {
                 return reportLoss(
-                        "I saw it gone earlier in this run, and cannot prove that it is back", evidence, progress);
+                        "it was gone earlier in this run, and I cannot prove that it is back", evidence, progress);
             }
             store.save(evidence.missed(false));
         }
