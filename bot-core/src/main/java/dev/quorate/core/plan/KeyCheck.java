@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberQuota;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,10 +33,10 @@ public sealed interface KeyCheck extends Check {
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkWithQuorum(
                     seen,
-                    health -> MemberDatabase.ofVoters(seen, health).stream()
-                            .flatMap(database -> findShortage(database).stream())
-                            .max(Comparator.comparing(Verdict.Not.class::isInstance))
-                            .orElse(Verdict.holds(words())));
+                    health -> VerdictFactory.requireAll(
+                            MemberDatabase.ofVoters(seen, health).stream()
+                                    .flatMap(database -> findShortage(database).stream()),
+                            words()));
         }
 
         private Optional<Verdict> findShortage(MemberDatabase database) {

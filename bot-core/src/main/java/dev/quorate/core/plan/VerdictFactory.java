@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Url;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Helpers that apply a check to the health, a unit or a data directory, or explain why the observation lacks that
 /// part.
@@ -103,5 +104,15 @@ final class VerdictFactory {
                                 .orElse("I find no etcd unit on " + reached.address());
                 })
                 .orElse("I did not inspect " + host);
+    }
+
+    /// Returns the first check that has failed, or else the first that was not made, or else `proof`.
+    static Verdict requireAll(Stream<Verdict> verdicts, String proof) {
+        var unproven = verdicts.filter(one -> !(one instanceof Verdict.Holds)).toList();
+        return unproven.stream()
+                .filter(Verdict.Not.class::isInstance)
+                .findFirst()
+                .or(() -> unproven.stream().findFirst())
+                .orElseGet(() -> Verdict.holds(proof));
     }
 }

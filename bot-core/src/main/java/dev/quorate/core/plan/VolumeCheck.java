@@ -40,7 +40,7 @@ public sealed interface VolumeCheck extends Check {
             var verdicts = Stream.concat(
                     survivor.stream().map(host -> checkSpace(seen, host, DiskSpace.forCopy(survivorBytes.orElse(0L)))),
                     newMembers.stream().map(host -> checkSpace(seen, host, forMember)));
-            return requireAll(verdicts, words());
+            return VerdictFactory.requireAll(verdicts, words());
         }
 
         private static Verdict checkSpace(ClusterState seen, Address host, long needed) {
@@ -126,7 +126,7 @@ public sealed interface VolumeCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return requireAll(
+            return VerdictFactory.requireAll(
                     hosts.stream()
                             .map(host -> VerdictFactory.checkDataDir(seen, host, data -> compare(seen, host, data))),
                     words());
@@ -155,15 +155,6 @@ public sealed interface VolumeCheck extends Check {
                                     "I found no newer data, but the write-ahead log on " + host + " is damaged")
                             : Verdict.holds(words()));
         }
-    }
-
-    private static Verdict requireAll(Stream<Verdict> verdicts, String words) {
-        var unproven = verdicts.filter(one -> !(one instanceof Verdict.Holds)).toList();
-        return unproven.stream()
-                .filter(Verdict.Not.class::isInstance)
-                .findFirst()
-                .or(() -> unproven.stream().findFirst())
-                .orElseGet(() -> Verdict.holds(words));
     }
 
     private static Verdict halt(String why) {
