@@ -23,10 +23,14 @@ record StrayProcess(Address host, String supervisor, Url endpoint) {
 
     /// Looks for one that a planned stop would not end. Only the run can tell whether it ends a container.
     static Optional<StrayProcess> findBefore(Effects effects, ClusterState seen) {
-        var container = effects.host().flatMap(seen::unit).flatMap(HostView.UnitFacts::container);
-        return effects.stops() && container.isEmpty() && isUnitDown(effects, seen)
-                ? findAnswer(effects, seen)
-                : Optional.empty();
+        if (!effects.stops() || !isUnitDown(effects, seen)) {
+            return Optional.empty();
+        }
+        var host = effects.host().orElseThrow();
+        var unit = seen.unit(host).orElseThrow();
+        // The unit and the endpoint are not read at one moment, and a crash loop answers between its exits.
+        var mayBeItsOwn = unit.crashLoops() && !seen.isServingAt(host);
+        return unit.container().isPresent() || mayBeItsOwn ? Optional.empty() : findAnswer(effects, seen);
     }
 
     private static boolean isUnitDown(Effects effects, ClusterState seen) {

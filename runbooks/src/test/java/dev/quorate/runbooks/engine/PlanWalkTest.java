@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.runbooks.care.RestartMembers;
+import dev.quorate.runbooks.recover.RecoverCluster;
+import dev.quorate.runbooks.stage.RunbookCall;
+import dev.quorate.runbooks.stage.SceneFactory;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
@@ -64,6 +72,31 @@ class PlanWalkTest {
         try (var bot = botWithEditedRestart(3, steps -> without(steps, Action.MoveLeader.class))) {
             assertThat(bot.refusal("alice", "restart members")).contains("would halt at step 9", "is the leader");
         }
+    }
+
+    @Test
+    void a_survivor_that_answers_between_its_crashes_is_no_stray_process() {
+        var scene = SceneFactory.OLD
+                .dead(3, 2)
+                .silent(3)
+                .host(3, SceneHost::crashLoops)
+                .host(3, SceneHost::wiped)
+                .reading(1, new EndpointView.NotCurrent("no leader"))
+                .host(1, SceneHost::crashLoops);
+
+        var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();
+
+        assertThat(plan.survivor()).contains(Scene.address(1));
+    }
+
+    @Test
+    void a_member_that_serves_beside_a_crash_loop_is_a_stray_process() {
+        var plan = new RunbookCall(new RestartMembers(), "restart members", SceneFactory.OLD.of(3)).plan();
+        var seen = SceneFactory.OLD.of(3).host(2, SceneHost::crashLoops).state();
+
+        assertThat(PlanWalk.refuseIfItWouldHalt(plan, seen))
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.why()).contains("started in another way"));
     }
 
     private static List<Step> without(List<Step> steps, Class<? extends Action> kind) {
