@@ -106,8 +106,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
             return Verdict.never("the keys on " + Amounts.list(hosts) + " are not those that the data had at revision "
                     + mark.sighting().revision());
         }
-        var isConfirmed = mark.unconfirmed().isEmpty()
-                && answers.stream().anyMatch(answer -> answer.shared() == Shared.YES)
+        var isConfirmed = answers.stream().anyMatch(answer -> answer.shared() == Shared.YES)
                 && answers.stream().allMatch(answer -> answer.shared() == Shared.YES || !answer.isOnAny(started));
         return isConfirmed
                 ? Verdict.holds("the cluster has its history up to revision " + revision)

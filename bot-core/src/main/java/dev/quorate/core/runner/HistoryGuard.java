@@ -84,6 +84,7 @@ final class HistoryGuard {
             var evidence = store.read();
             var loss = evidence.isPresent() ? startedData.findLoss(attempt, seen) : Optional.<String>empty();
             if (loss.isPresent()) {
+                store.save(evidence.orElseThrow().missed(true));
                 return Optional.of(reportLoss(loss.get(), evidence.orElseThrow(), progress));
             }
         }
@@ -163,7 +164,9 @@ final class HistoryGuard {
             store.save(evidence.missed(true));
             return reportLoss(why, evidence, progress);
         }
-        if (evidence.wasMissed()) {
+        // A joint start must get as far as a quorum, because no member can be asked for its keys before that.
+        var awaitsQuorum = evidence.isFromFile() && !(seen.health() instanceof ClusterHealth.Clear);
+        if (evidence.wasMissed() && !awaitsQuorum) {
             // Writes and a compaction can remove every sign of a loss, so only a proof ends it.
             if (verdict instanceof Verdict.Unchecked) {
                 return reportLoss(
@@ -172,6 +175,9 @@ final class HistoryGuard {
             store.save(evidence.missed(false));
         }
         compared.addAll(findVoting(started, seen));
+        if (verdict instanceof Verdict.Holds && evidence.mark().unconfirmed().isPresent()) {
+            verdict = Verdict.unchecked("I saw no loss, but could not compare the keys");
+        }
         // A restore compacts the history, so a few writes may leave no key to compare. But only its data has this id.
         var isRestored = plan.makesItAnew() && servesPlannedId(seen);
         return isRestored && verdict instanceof Verdict.Unchecked

@@ -123,16 +123,7 @@ class HistoryGuardTest {
     @Test
     void a_joint_start_does_not_go_on_after_a_member_has_started_empty() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            var machines = machinesOf(bot);
-            IntStream.of(1, 2, 3).forEach(bot.cluster::kill);
-            bot.interceptor.before("Start", () -> {
-                bot.clock.advance(Duration.ofSeconds(2));
-                machines.emptyDisk(2);
-            });
-
-            bot.runs("recover cluster from 10.0.1.1");
-
-            assertThat(awaitMissingData(bot, 0)).contains("etcd on 10.0.1.2 has started without its data");
+            haltJointStart(bot, machinesOf(bot));
             var told = bot.told();
             bot.says("alice", "retry");
             awaitMissingData(bot, told);
@@ -174,6 +165,66 @@ class HistoryGuardTest {
         }
     }
 
+    @Test
+    void data_that_is_back_ends_the_halt_although_an_earlier_comparison_was_not_made() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var outdated = new SimulatedMachines(bot.cluster, bot.clock);
+            var current = new SimulatedMachines(bot.cluster, bot.clock);
+            current.useStaticList();
+            IntStream.of(2, 3).forEach(current::emptyDisk);
+            bot.interceptor.before("Reload", () -> {
+                outdated.copyDisks();
+                bot.cluster.write();
+            });
+            bot.interceptor.before("UnmaskAndStart", () -> {
+                current.copyDisks();
+                outdated.putOldDiskBack(1);
+            });
+            bot.runs("recover cluster from 10.0.1.1");
+            awaitMissingData(bot, 0);
+
+            current.putOldDiskBack(1);
+            bot.cluster.revive(1);
+            var told = bot.told();
+            bot.says("alice", "retry");
+
+            assertThat(bot.outcomeAfter(told).text()).contains("not compared with those before the run");
+            bot.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void a_start_without_data_is_remembered_when_empty_members_serve() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            machines.useStaticList();
+            haltJointStart(bot, machines);
+
+            IntStream.of(1, 3).forEach(machines::emptyDisk);
+            IntStream.of(1, 3).forEach(bot.cluster::revive);
+            writeAndCompact(bot, machines);
+            var told = bot.told();
+            bot.says("alice", "retry");
+
+            assertThat(awaitMissingData(bot, told)).contains("cannot prove that it is back");
+        }
+    }
+
+    @Test
+    void a_joint_start_goes_on_once_the_disk_is_back() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var machines = machinesOf(bot);
+            machines.copyDisks();
+            haltJointStart(bot, machines);
+
+            machines.putOldDiskBack(2);
+            bot.says("alice", "retry");
+
+            bot.awaits(RunState.DONE);
+            assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Holds.class);
+        }
+    }
+
     /// Clients of the v2 API leave the revision at 1.
     @Test
     void a_lone_member_without_keys_to_compare_is_told_from_an_emptied_one_by_its_term() throws InterruptedException {
@@ -190,6 +241,18 @@ class HistoryGuardTest {
             assertThat(bot.awaits(RunState.DONE).text()).contains("not compared with those before the run");
             assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Unchecked.class);
         }
+    }
+
+    private static void haltJointStart(TestBot bot, SimulatedMachines machines) throws InterruptedException {
+        IntStream.of(1, 2, 3).forEach(bot.cluster::kill);
+        bot.interceptor.before("Start", () -> {
+            bot.clock.advance(Duration.ofSeconds(2));
+            machines.emptyDisk(2);
+        });
+
+        bot.runs("recover cluster from 10.0.1.1");
+
+        assertThat(awaitMissingData(bot, 0)).contains("etcd on 10.0.1.2 has started without its data");
     }
 
     private static SimulatedMachines machinesOf(TestBot bot) {
