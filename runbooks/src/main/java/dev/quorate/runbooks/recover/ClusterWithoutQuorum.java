@@ -21,7 +21,6 @@ import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.BlockingFindings;
-import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
@@ -361,16 +360,14 @@ public final class ClusterWithoutQuorum {
                 .toList();
         var edits = unknown.stream()
                 .limit(isStatefulSet() ? 1 : unknown.size())
-                .map(host -> HostSettings.of(host, seen)
-                        .setOutsideScript(PeerUrlFinder.LISTEN_FLAG, "URL")
-                        .toSentence(host))
+                .map(host -> new PeerUrlFinder(host, seen).describeRemedy())
                 .collect(Collectors.joining(" "));
         return refusals.refuseIf(
                 !unknown.isEmpty(),
                 RefusalCode.HOST_NOT_READY,
-                "I cannot find the peer URL of " + Amounts.list(unknown) + " in a member list or in etcd's settings.",
-                Remedy.beforeAskingAgain(
-                        edits + " URL is where etcd has listened for its peers so far, which it logs at each start."));
+                "I cannot find the peer URL of " + Amounts.list(unknown)
+                        + " in etcd's settings or in a current member list.",
+                Remedy.beforeAskingAgain(edits));
     }
 
     /// Names the host's seat for a start from its own data, where etcd takes its peer URL from that data.
@@ -417,7 +414,6 @@ public final class ClusterWithoutQuorum {
     }
 
     private Arithmetic.Seat seatOf(Address address) {
-
         var id = seen.wal(address).map(HostView.WalIdentity::member);
 
         var serves = seen.answered().stream()

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.HostSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,18 +14,43 @@ import java.util.stream.Stream;
 /// The one answer to "which peer URL has this host?" for a plan that cannot rely on a quorum. The client URL says
 /// nothing about it: either side may have TLS without the other.
 record PeerUrlFinder(Address host, ClusterState seen) {
-    static final String LISTEN_FLAG = "listen-peer-urls";
+    private static final String LISTEN_FLAG = "listen-peer-urls";
+    private static final String ADVERTISE_FLAG = "initial-advertise-peer-urls";
     private static final Url ETCD_DEFAULT = new Url("http", "localhost", 2380);
 
     /// The advertised URL comes first, because a recovery also corrects an outdated member list. Names are kept,
     /// because certificates may allow nothing else.
     Optional<Url> find() {
-        return readUrls("initial-advertise-peer-urls").stream()
+        return readUrls(ADVERTISE_FLAG).stream()
                 .filter(PeerUrlFinder::isRoutable)
                 .findFirst()
-                .or(() -> listedUrls().filter(this::isListenedFor).findFirst())
-                .or(() -> foundingUrls().filter(this::isListenedFor).findFirst())
-                .or(this::findListenUrl);
+                .or(() -> recordedUrls().filter(this::mayLeadHere).findFirst())
+                .or(() -> findDoubtfulUrl().isPresent() ? Optional.empty() : findListenUrl());
+    }
+
+    /// Returns the edit after which `find` has an answer, in sentences.
+    String describeRemedy() {
+        var doubtful = findDoubtfulUrl();
+        var edit = HostSettings.of(host, seen)
+                .setOutsideScript(doubtful.isPresent() ? ADVERTISE_FLAG : LISTEN_FLAG, "URL")
+                .toSentence(host);
+        return edit
+                + doubtful.map(url -> " URL is where the other members reach that host now. It was " + url
+                                + ", but I cannot tell whether the host still has that address.")
+                        .orElse(" URL is where etcd has listened for its peers so far, which it logs at each start.");
+    }
+
+    private Stream<Url> recordedUrls() {
+        return Stream.concat(listedUrls(), foundingUrls()).filter(this::isListenedFor);
+    }
+
+    /// Another IP address may be a former one, or belong to a network for peers. Only an address to which etcd is bound
+    /// tells which. A pod's is always a former one.
+    private Optional<Url> findDoubtfulUrl() {
+        var isBound = isListenUrlUnset() || readUrls(LISTEN_FLAG).stream().anyMatch(PeerUrlFinder::isRoutable);
+        return isBound || seen.pod(host).isPresent()
+                ? Optional.empty()
+                : recordedUrls().findFirst();
     }
 
     /// Identifies the host's vote in a plan's arithmetic, also if its URL is unknown. Never give this to etcd.
@@ -38,8 +64,7 @@ record PeerUrlFinder(Address host, ClusterState seen) {
                 .filter(member -> member.isAt(host) && !member.peerUrls().equals(member.clientUrls()))
                 .map(Member::peerUrls)
                 .flatMap(List::stream)
-                .map(url -> isRoutable(url) ? url : onHost(url))
-                .filter(this::mayLeadHere);
+                .map(url -> isRoutable(url) ? url : onHost(url));
     }
 
     /// The entries of `initial-cluster` that have its name or its address.
@@ -48,7 +73,7 @@ record PeerUrlFinder(Address host, ClusterState seen) {
         return split(readSetting("initial-cluster")).flatMap(entry -> {
             var isOwn = name.isPresent() && entry.startsWith(name.get() + "=");
             return Url.parse(entry.substring(entry.indexOf('=') + 1)).stream()
-                    .filter(url -> url.address().equals(host) || (isOwn && isRoutable(url) && mayLeadHere(url)));
+                    .filter(url -> url.address().equals(host) || (isOwn && isRoutable(url)));
         });
     }
 

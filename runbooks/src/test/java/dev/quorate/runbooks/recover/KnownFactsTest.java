@@ -51,7 +51,9 @@ final class KnownFactsTest {
         a founder's name | '' | node1=https://one:7001 | https://0.0.0.0:7001 | https://one:7001
         another founder | '' | node2=https://two:7001 | https://0.0.0.0:7001 | https://10.0.1.1:7001
         lists from pre-TLS | http://one:2380 | node1=http://one:2380 | https://0.0.0.0:2380 | https://10.0.1.1:2380
-        a former address | http://10.0.9.1:2380 | '' | http://0.0.0.0:2380 | http://10.0.1.1:2380
+        a former address | http://10.0.9.1:2380 | '' | http://10.0.1.1:2380 | http://10.0.1.1:2380
+        former, or for peers | http://10.0.9.1:2380 | '' | http://0.0.0.0:2380 | unknown
+        a founder's other address | '' | node1=http://10.0.9.1:2380 | http://0.0.0.0:2380 | unknown
         a network for peers | '' | '' | http://10.0.2.1:2380 | http://10.0.2.1:2380
         seen to be unset | '' | '' | '' | http://10.0.1.1:2380
         """)
@@ -96,6 +98,23 @@ final class KnownFactsTest {
 
         scene.host(2, host -> host.environment.put(LISTEN, "http://0.0.0.0:2380"));
         assertThat(recover(scene).plan().steps()).isNotEmpty();
+    }
+
+    @Test
+    void a_listed_address_that_may_be_on_a_network_for_peers_is_not_replaced_by_that_for_clients() {
+        var forPeers = "http://192.168.0.1:2380";
+        var scene = SceneFactory.OLD.loneSurvivor(3).host(1, host -> {
+            host.environment.remove(ADVERTISE);
+            host.environment.put(LISTEN, "http://0.0.0.0:2380");
+            host.environment.put("ETCD_INITIAL_CLUSTER", "node1=" + forPeers);
+        });
+
+        assertThat(restore(scene).refusal().text()).contains(ADVERTISE + "=URL", forPeers);
+
+        scene.host(1, host -> host.environment.put(ADVERTISE, forPeers));
+        assertThat(restore(scene).plan().actions(Action.RestoreData.class))
+                .extracting(Action.RestoreData::peerUrl)
+                .startsWith(Url.parse(forPeers).orElseThrow());
     }
 
     @Test
