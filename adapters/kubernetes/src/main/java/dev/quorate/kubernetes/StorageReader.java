@@ -66,7 +66,10 @@ final class StorageReader {
             var isLoose = new VolumeObject(name, json).differsByNode();
             lastRead.put(name, isLoose ? PodStorage.CLAIM_ON_HOST_PATH : PodStorage.CLAIM);
         } catch (KubernetesException e) {
-            if (e.kind() == Kind.FORBIDDEN || e.kind() == Kind.NOT_FOUND) {
+            if (e.kind() == Kind.FORBIDDEN) {
+                lastRead.putIfAbsent(name, PodStorage.UNCHECKED_CLAIM);
+            } else if (e.kind() == Kind.NOT_FOUND) {
+                // A volume that is gone has no data to leave behind.
                 lastRead.putIfAbsent(name, PodStorage.CLAIM);
             }
         }

@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 /// Where a pod has etcd's data, as far as that decides whether the next pod of its name finds the data.
 public enum PodStorage {
     CLAIM("is on a claim"),
+    UNCHECKED_CLAIM("is on a claim whose PersistentVolume I may not read"),
     NETWORK_VOLUME("is on a network volume"),
     PINNED_HOST_PATH("is on a hostPath, and the pod is tied to its node"),
     HOST_PATH("is on a hostPath, and the next pod may start empty on another node"),
@@ -25,7 +26,12 @@ public enum PodStorage {
 
     /// Whether the next pod is known to find the data. No other pod is deleted, neither by a plan nor on advice.
     public boolean followsPod() {
-        return this == CLAIM || this == NETWORK_VOLUME || this == PINNED_HOST_PATH;
+        return isOnClaim() || this == NETWORK_VOLUME || this == PINNED_HOST_PATH;
+    }
+
+    /// Whether the data is on a claim in which no fault was seen.
+    public boolean isOnClaim() {
+        return this == CLAIM || this == UNCHECKED_CLAIM;
     }
 
     /// Returns what follows "the data of etcd-0" in a sentence.

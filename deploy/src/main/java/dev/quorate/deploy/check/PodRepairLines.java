@@ -38,7 +38,7 @@ record PodRepairLines(ClusterState seen) {
         lines.addAll(describeObstacles(checked.cases()));
         if (checked.health().voters().size() < 3) {
             // A new size replaces the pods, and only claims give each pod a volume of its own.
-            var hasClaims = pods.stream().allMatch(pod -> pod.facts().storage() == PodStorage.CLAIM);
+            var hasClaims = pods.stream().allMatch(pod -> pod.facts().storage().isOnClaim());
             lines.add(warn(
                     "`replace member` needs at least three members",
                     hasClaims
@@ -68,6 +68,10 @@ record PodRepairLines(ClusterState seen) {
             lines.add(warn(
                     "repairs are allowed, but not for " + Amounts.list(barred),
                     "add the missing pods to the Role in " + PodRepairFacts.ROLE_FILE));
+        }
+        if (pods.stream().anyMatch(pod -> pod.facts().storage() == PodStorage.UNCHECKED_CLAIM)) {
+            lines.add(ok("not checked: whether a claim's volume is a hostPath that is tied to no node. That needs the"
+                    + " ClusterRole in " + PodRepairFacts.ROLE_FILE));
         }
         if (!listUnreadConfigMaps().isEmpty()) {
             lines.add(warn(

@@ -25,6 +25,15 @@ final class PodRepairLinesTest {
     }
 
     @Test
+    void a_volume_that_may_not_be_read_is_named_as_not_checked_and_is_no_alarm() throws InterruptedException {
+        assertThat(check(cluster.allowRepairs())).noneMatch(line -> line.contains("not checked"));
+
+        assertThat(check(new RecordedCluster("healthy").allowRepairs().forbid("/api/v1/persistentvolumes/")))
+                .allMatch(line -> line.startsWith("ok"))
+                .anyMatch(line -> line.contains("not checked") && line.contains("hostPath"));
+    }
+
+    @Test
     void a_lone_member_can_be_restored_under_any_policy() throws InterruptedException {
         cluster.allowRepairs()
                 .scaleToOne()

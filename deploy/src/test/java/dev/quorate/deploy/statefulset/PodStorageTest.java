@@ -103,7 +103,7 @@ final class PodStorageTest {
     @Test
     void needsNoRightToReadTheVolumeOfAClaim() {
         cluster.forbid(VOLUME);
-        assertStorage(PodStorage.CLAIM);
+        assertStorage(PodStorage.UNCHECKED_CLAIM);
     }
 
     @ParameterizedTest
@@ -202,7 +202,11 @@ final class PodStorageTest {
     private void assertStorage(PodStorage expected) {
         assertThat(readStorage()).isEqualTo(expected);
         var diagnosis = cluster.diagnose();
-        if (List.of(PodStorage.CLAIM, PodStorage.NETWORK_VOLUME, PodStorage.PINNED_HOST_PATH)
+        if (List.of(
+                        PodStorage.CLAIM,
+                        PodStorage.UNCHECKED_CLAIM,
+                        PodStorage.NETWORK_VOLUME,
+                        PodStorage.PINNED_HOST_PATH)
                 .contains(expected)) {
             assertThat(diagnosis.findings())
                     .noneMatch(finding -> finding.summary().contains(MIDDLE));

@@ -52,7 +52,8 @@ record StorageCures(ObservedPod pod) {
     Cure advise() {
         var volume = pod.facts().claim().flatMap(PodFacts.Claim::volume).orElse("");
         return switch (pod.facts().storage()) {
-            case CLAIM, NETWORK_VOLUME, PINNED_HOST_PATH -> throw new IllegalStateException("this data needs no cure");
+            case CLAIM, UNCHECKED_CLAIM, NETWORK_VOLUME, PINNED_HOST_PATH ->
+                throw new IllegalStateException("this data needs no cure");
             case HOST_PATH ->
                 pod.set().replicas() == 1 ? pod.node().map(this::pinPod).orElse(MIGRATE) : MIGRATE;
             case CLAIM_ON_HOST_PATH ->
