@@ -19,6 +19,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.runner.PlanWalk;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -86,9 +87,13 @@ final class StatefulSetGuard {
                 helpers);
     }
 
-    /// A plan that changes no pod, such as the promotion of a learner, needs no Role.
+    /// A plan that changes no pod, such as the promotion of a learner, needs no Role. Pasted commands have no guards,
+    /// so
+    /// the plan is walked through before it becomes a script.
     private static Planned printPlan(Runbook runbook, Ask ask, ClusterState seen) {
-        var planned = ClusterIdGuard.refuseIfForeign(runbook.plan(ask, FailureScenarios.withRepairRole(seen)), seen);
+        var withRole = FailureScenarios.withRepairRole(seen);
+        var walked = PlanWalk.refuseIfItWouldHalt(runbook.plan(ask, withRole), withRole);
+        var planned = ClusterIdGuard.refuseIfForeign(walked, seen);
         return planned instanceof Plan plan
                         && plan.actions(PodAction.class).findAny().isPresent()
                 ? refuse(seen, NO_ROLE, new PlanByHand(plan, seen).toRemedy(describeRisks(plan)))

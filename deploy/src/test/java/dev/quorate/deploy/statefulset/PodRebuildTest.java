@@ -3,11 +3,18 @@ package dev.quorate.deploy.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.care.RestartMembers;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// When the commands for a recovery or a restore are printed, and in which order they act. The lab's stories
@@ -133,6 +141,42 @@ final class PodRebuildTest {
                         "delete pod etcd-0",
                         "mv $f",
                         "member add etcd-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v3.5.10, true", "v3.5.9, false", "latest, false"})
+    void raisesTheRevisionOnlyWithAnImageThatIsKnownToHaveThatFlag(String tag, boolean raises) {
+        var cluster = saveSnapshot(wipeTwo()).editContainers(container -> container.put("image", "etcd:" + tag));
+        cluster.etcd.silence(Silence.REFUSED, "etcd-0");
+
+        var answer = cluster.refuse(RESTORE);
+
+        assertThat(answer.script()).contains(TOOL);
+        assertThat(answer.script().contains("--bump-revision")).isEqualTo(raises);
+        assertThat(answer.text().contains("revision goes back")).isEqualTo(!raises);
+    }
+
+    @Test
+    void printsNoPlanThatTheRunnerWouldHalt() {
+        var restart = new RestartMembers();
+        var stopsTheLeader = new BuiltInRunbook(restart.name(), "restart members", restart.summary()) {
+            @Override
+            public PodFit fitOnPods(Ask ask, ClusterState seen) {
+                return PodFit.CHANGES_PODS;
+            }
+
+            @Override
+            public Planned plan(Ask ask, ClusterState seen) {
+                var plan = (Plan) restart.plan(ask, seen);
+                return plan.with(plan.steps().stream()
+                        .filter(step -> !(step.action() instanceof Action.MoveLeader))
+                        .toList());
+            }
+        };
+
+        assertThat(new RecordedCluster("healthy").plan("restart members", List.of(stopsTheLeader)))
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.why()).contains("would halt", "is the leader"));
     }
 
     @Test

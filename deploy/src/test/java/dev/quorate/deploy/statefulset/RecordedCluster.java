@@ -18,6 +18,7 @@ import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RepairPreflight;
@@ -225,8 +226,12 @@ public final class RecordedCluster {
     }
 
     Planned plan(String command) {
+        return plan(command, Runbooks.all());
+    }
+
+    Planned plan(String command, List<Runbook> runbooks) {
         var reader = connect();
-        return new PlanFactory(Runbooks.all())
+        return new PlanFactory(runbooks)
                 .plannerForAdvice(reader, clock, Purpose.Effort.FULL)
                 .plan(command, observe(reader, new DiagnoseQuestion().details()))
                 .orElseThrow();

@@ -74,10 +74,11 @@ record RevisionBump(ClusterWithoutQuorum cluster, List<Launcher> founders, NewCl
     }
 
     /// The tool's own version decides; it may be older or newer than etcd. One that came with etcd, as in an image, has
-    /// etcd's.
+    /// etcd's. A minor version counts only if all of its releases can raise the revision.
     private Optional<Version> findToolVersion(Launcher place) {
+        var etcd = cluster.versionOn(place.address());
         var beside = place instanceof PodLauncher
-                ? place.rebuildVersion(cluster.seen())
+                ? etcd.release().or(() -> etcd.minor().filter(Version::bumpsRevisions))
                 : place.facts().etcdVersion();
         return place.facts().restorerVersion().or(() -> beside);
     }
