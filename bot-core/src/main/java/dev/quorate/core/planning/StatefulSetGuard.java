@@ -88,8 +88,7 @@ final class StatefulSetGuard {
     }
 
     /// A plan that changes no pod, such as the promotion of a learner, needs no Role. Pasted commands have no guards,
-    /// so
-    /// the plan is walked through before it becomes a script.
+    /// so the plan is walked through before it becomes a script.
     private static Planned printPlan(Runbook runbook, Ask ask, ClusterState seen) {
         var withRole = FailureScenarios.withRepairRole(seen);
         var walked = PlanWalk.refuseIfItWouldHalt(runbook.plan(ask, withRole), withRole);
