@@ -358,9 +358,13 @@ public final class ClusterWithoutQuorum {
                 .map(Launcher::address)
                 .filter(host -> new PeerUrlFinder(host, seen).find().isEmpty())
                 .toList();
-        var edits = unknown.stream()
+        var finders = unknown.stream()
                 .limit(isStatefulSet() ? 1 : unknown.size())
-                .map(host -> new PeerUrlFinder(host, seen).describeRemedy())
+                .map(host -> new PeerUrlFinder(host, seen))
+                .toList();
+        var edits = Stream.concat(
+                        finders.stream().map(PeerUrlFinder::describeEdit),
+                        finders.stream().map(PeerUrlFinder::explainUrl).distinct())
                 .collect(Collectors.joining(" "));
         return refusals.refuseIf(
                 !unknown.isEmpty(),

@@ -28,16 +28,18 @@ record PeerUrlFinder(Address host, ClusterState seen) {
                 .or(() -> findDoubtfulUrl().isPresent() ? Optional.empty() : findListenUrl());
     }
 
-    /// Returns the edit after which `find` has an answer, in sentences.
-    String describeRemedy() {
-        var doubtful = findDoubtfulUrl();
-        var edit = HostSettings.of(host, seen)
-                .setOutsideScript(doubtful.isPresent() ? ADVERTISE_FLAG : LISTEN_FLAG, "URL")
-                .toSentence(host);
-        return edit
-                + doubtful.map(url -> " URL is where the other members reach that host now. It was " + url
-                                + ", but I cannot tell whether the host still has that address.")
-                        .orElse(" URL is where etcd has listened for its peers so far, which it logs at each start.");
+    /// Returns the edit after which `find` has an answer. Its value is the word URL.
+    String describeEdit() {
+        var flag = findDoubtfulUrl().isPresent() ? ADVERTISE_FLAG : LISTEN_FLAG;
+        return HostSettings.of(host, seen).setOutsideScript(flag, "URL").toSentence(host);
+    }
+
+    /// Says what to write in place of that word.
+    String explainUrl() {
+        return findDoubtfulUrl()
+                .map(url -> "For " + host + ", URL is where the other members reach it now. That was " + url
+                        + ", but I cannot tell whether the host still has that address.")
+                .orElse("URL is where etcd has listened for its peers so far, which it logs at each start.");
     }
 
     private Stream<Url> recordedUrls() {

@@ -118,6 +118,12 @@ final class KnownFactsTest {
     }
 
     @Test
+    void the_url_is_explained_once_for_several_hosts() {
+        assertThat(restore(onAllHosts(KnownFactsTest::hidePeerUrl)).refusal().text())
+                .containsOnlyOnce("URL is where");
+    }
+
+    @Test
     void a_joint_start_needs_neither_the_peer_url_nor_the_version() {
         var scene =
                 SceneFactory.OLD.stopped(3).host(1, KnownFactsTest::hidePeerUrl).host(1, KnownFactsTest::hideVersion);
