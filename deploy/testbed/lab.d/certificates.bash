@@ -62,10 +62,15 @@ curl_as_bot() {
   curl --silent --max-time 1 --noproxy '*' --interface "$(own_address)" "${trust[@]}" "$@"
 }
 
+# Uses the newest API that this etcd has, unless `over_v2` is set.
 etcdctl_in_host() { # HOST ARGUMENTS...
-  local host=$1 trust=()
+  local host=$1 trust=() api=() flags=(--cacert --cert --key)
   shift
-  ! has_tls || trust=(--cacert "$host_certificates/ca.pem" --cert "$host_certificates/etcd.pem" --key "$host_certificates/etcd.key")
+  # A newer etcdctl warns of this variable.
+  etcd_is_from 4 || api=(ETCDCTL_API=3)
+  # Without --no-sync, it would ask any member.
+  if is_etcd_2 || [[ -n ${over_v2:-} ]]; then api=(ETCDCTL_API=2) trust=(--no-sync) flags=(--ca-file --cert-file --key-file); fi
+  ! has_tls || trust+=("${flags[0]}" "$host_certificates/ca.pem" "${flags[1]}" "$host_certificates/etcd.pem" "${flags[2]}" "$host_certificates/etcd.key")
   ! has_auth || trust+=(--user "root:$(<"$(password_file)")")
-  in_host "$host" etcdctl --endpoints="$(scheme)://127.0.0.1:2379" "${trust[@]}" "$@"
+  in_host "$host" "${api[@]}" etcdctl --endpoints="$(scheme)://127.0.0.1:2379" "${trust[@]}" "$@"
 }

@@ -6,14 +6,14 @@ charts=(etcd-io milvus bitnami-8 apisix groundhog2k cloudpirates kamaji karmada 
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
-  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='' [bastion]='' [chart]='')
+  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='' [bastion]='' [chart]='' [v2-keys]=no)
 
 choose() { # the arguments of `up`
   local given=""
   choice[members]=""
   while (($# > 0)); do
     case $1 in
-      --tls | --static | --auth | --dns | --load | --old-systemd) choice[${1#--}]=yes ;;
+      --tls | --static | --auth | --dns | --load | --old-systemd | --v2-keys) choice[${1#--}]=yes ;;
       --dns-endpoints) choice[dns]=endpoints ;;
       --discovery) choice[static]=no ;;
       --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on | --bastion | --chart)
@@ -87,8 +87,14 @@ refuse_bad_choices() {
 refuse_bad_etcd() {
   # The suite's own version needs no build.
   has_containers || [[ ${choice[etcd]} != "$(etcd_of_suite)" ]] || choice[etcd]=
-  [[ ${choice[etcd]:-3.5.0} =~ ^3\.([5-9]|[1-9][0-9])\.[0-9]{1,3}$ ]] \
-    || refuse "deploy/lab up --etcd takes a release from 3.5.0 on, as in 3.6.17, not '${choice[etcd]}'; --suite bookworm has $(etcd_of_suite bookworm)."
+  [[ ${choice[etcd]:-3.5.0} =~ ^(2\.3\.8|3\.1\.16|3\.2\.21|3\.3\.11|3\.([5-9]|[1-9][0-9])\.[0-9]{1,3})$ ]] \
+    || refuse "deploy/lab up --etcd takes 2.3.8, 3.1.16, 3.2.21, 3.3.11 or a release from 3.5.0 on, as in 3.6.17, not '${choice[etcd]}'; --suite bookworm has $(etcd_of_suite bookworm)."
+  ! is_etcd_2 || choice[v2-keys]=yes
+  if has_v2_keys || ! etcd_is_from 4; then
+    ! has_containers || refuse "The flavor ${choice[flavor]} has neither --v2-keys nor an etcd before 3.5; take etcd2 or etcd-member."
+    ! has_auth || refuse "The lab has --auth only from etcd 3.4 on, and not with --v2-keys."
+    ! etcd_is_from 6 || refuse "etcd ${choice[etcd]} has no v2 API; --v2-keys needs 3.5 or older."
+  fi
   # This version silently ignores discovery, and each member would bootstrap its own cluster.
   ! etcd_is_from 7 || choice[static]=yes
   [[ ${choice[flavor]} != kubeadm ]] || choice[static]=yes # its manifest always has a list
@@ -104,14 +110,18 @@ etcd_of_suite() { # [SUITE]
 etcd_is_from() { # MINOR: whether this etcd is 3.MINOR or newer
   local minor=${choice[etcd]:-$(etcd_of_suite)}
   minor=${minor#3.}
-  ((${minor%%.*} >= $1))
+  ! is_etcd_2 && ((${minor%%.*} >= $1))
 }
+
+is_etcd_2() { [[ ${choice[etcd]} == 2.* ]]; }
 
 has_proxies() { ! is_static && ! etcd_is_from 6; }
 
-# The suite's etcd runs with the v2 API on. An etcd that is requested by version keeps its default, which is off:
-# 3.5 writes v2 health checks into its log, and 3.6 refuses such a log.
-has_v2() { [[ -z ${choice[etcd]} ]]; }
+# The suite's etcd runs with the v2 API on. Without --v2-keys, an etcd that is requested by version keeps its default,
+# which is off from 3.4 on: 3.5 writes v2 health checks into its log, and 3.6 refuses such a log.
+enables_v2() { etcd_is_from 4 && { [[ -z ${choice[etcd]} ]] || has_v2_keys; }; }
+
+has_v2_keys() { [[ ${choice[v2-keys]} == yes ]]; }
 
 need_one_of() { # CHOICE VALUE...
   local name=$1 value
@@ -142,6 +152,7 @@ recall_choices() {
 choices_in_words() {
   local words="${choice[hosts]} --flavor ${choice[flavor]} --suite ${choice[suite]}"
   [[ -z ${choice[etcd]} ]] || words+=" --etcd ${choice[etcd]}"
+  ! has_v2_keys || is_etcd_2 || words+=" --v2-keys"
   [[ -z ${choice[chart]} ]] || words+=" --chart ${choice[chart]}"
   [[ ${choice[tls]} == no ]] || words+=" --tls"
   ! has_auth || words+=" --auth"

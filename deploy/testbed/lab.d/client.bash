@@ -20,7 +20,9 @@ client_settings() { # SECONDS [TOKEN]
   [[ -z ${2:-} ]] || echo "header = \"Authorization: $2\""
 }
 
-gateway_of() { echo "$(scheme)://$(address_of_member "$1"):2379/v3"; }
+client_url_of() { echo "$(scheme)://$(address_of_member "$1"):2379"; }
+
+gateway_of() { if etcd_is_from 4; then echo "$(client_url_of "$1")/v3"; else echo "$(client_url_of "$1")/v3alpha"; fi; }
 
 # Prints nothing if the member wants no login, or takes none now.
 token_from() { # HOST

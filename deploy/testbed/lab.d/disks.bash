@@ -68,6 +68,10 @@ lab_install() { # HOST VERSION
   host=$(host_number "$1")
   "$here/lab" fetch --etcd "$2"
   programs=$(dirname "$("$here/tools/etcd-binary" etcd "$2")")
-  install "$programs"/{etcd,etcdctl,etcdutl} "$(root_of "$host")/usr/bin/"
+  install "$programs"/etcd* "$(root_of "$host")/usr/bin/"
+  if [[ $etcd_unit == etcd-member.service ]]; then
+    sed -i "s/\(ETCD_IMAGE_TAG=v\)[0-9.]*/\1$2/" "$(root_of "$host")/etc/systemd/system/$etcd_unit.d/20-clct-etcd-member.conf"
+    ! has_power "$host" || in_host "$host" systemctl daemon-reload
+  fi
   say "installed etcd $2 on $(name_of "$host"); it runs from the next start on"
 }

@@ -76,7 +76,7 @@ member_name() { # HOST
   esac
 }
 
-v2_setting() { ! has_v2 || echo "enable-v2 true"; }
+v2_setting() { ! enables_v2 || echo "enable-v2 true"; }
 
 as_environment() {
   local name value

@@ -90,7 +90,7 @@ make_etcd_layer() {
   [[ -n ${choice[etcd]} ]] || return 0
   programs=$(dirname "$(etcd_programs)")
   install -d "$state/etcd/usr/bin"
-  install "$programs"/{etcd,etcdctl,etcdutl} "$state/etcd/usr/bin/"
+  install "$programs"/etcd* "$state/etcd/usr/bin/"
   ! has_containers || make_images "$state/etcd"
 }
 

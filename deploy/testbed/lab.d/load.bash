@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Clients that write through every member. Each acknowledged write is logged outside the cluster as: KEY REVISION HOST.
+# For a v2 key, REVISION is its modifiedIndex.
 # A story that loses writes by design lists their keys in the file given-up.
 
 load_batch=15
@@ -32,8 +33,10 @@ start_load() {
 # Spare hosts too, because they may become members. A proxy does not speak v3.
 writable_hosts() {
   local host
-  for host in $(all_hosts); do is_proxy "$host" || echo "$host"; done
+  for host in $(all_hosts); do if has_v2_keys || ! is_proxy "$host"; then echo "$host"; fi; done
 }
+
+keys_api_of() { if has_v2_keys; then echo "$(client_url_of "$1")/v2/keys"; else gateway_of "$1"; fi; } # HOST
 
 through() { # HOSTS FUNCTION [ARGUMENT...]: for all of them at the same time
   local host writers=()
@@ -54,7 +57,7 @@ write_burst() { # COUNT [HOST]
 
 burst_through() { # HOST COUNT
   local settings gateway newest wants_login
-  gateway=$(gateway_of "$1")
+  gateway=$(keys_api_of "$1")
   settings=$(client_settings 10 "$(token_from "$1")")
   log_answers "$1" < <(put_requests "b$1" "$2" | send)
 }
@@ -62,7 +65,7 @@ burst_through() { # HOST COUNT
 # One curl sends a whole batch over one connection. The writers take turns to compact.
 keep_writing() { # HOST
   local settings gateway batch newest='' wants_login=yes pace=() began
-  gateway=$(gateway_of "$1")
+  gateway=$(keys_api_of "$1")
   # An older curl cannot pace requests, and sends each batch at once.
   ! curl --rate 6/s --version >/dev/null 2>&1 || pace=(--rate 6/s)
   for ((batch = 0; batch < load_batches && SECONDS < load_seconds; )); do
@@ -70,9 +73,9 @@ keep_writing() { # HOST
     [[ $wants_login == no && -n $newest ]] || settings=$(client_settings 3 "$(token_from "$1")")
     began=$SECONDS
     log_answers "$1" < <({
-      [[ -z $newest ]] || (((batch + $1) % 3)) || request - kv/compaction "{\"revision\":$newest}"
+      has_v2_keys || [[ -z $newest ]] || (((batch + $1) % 3)) || request - kv/compaction "{\"revision\":$newest}"
       put_requests "w$1" "$load_batch"
-      lease_requests "$1"
+      has_v2_keys || lease_requests "$1"
     } | send "${pace[@]}")
     [[ -z $newest ]] || batch=$((batch + 1))
     if [[ -n $newest && ${#pace[@]} == 0 ]]; then sleep 3; elif ((SECONDS - began < 2)); then sleep 1; fi
@@ -88,6 +91,7 @@ request() { # KEY PATH JSON
 put_requests() { # WRITER COUNT
   local now=${EPOCHREALTIME/[.,]/} keys=() at coded
   for ((at = 0; at < $2; at++)); do keys+=("load/$1/$((now + at))"); done
+  if has_v2_keys; then v2_requests "${keys[@]}"; return; fi
   at=0
   for coded in $(printf %s "${keys[@]}" | base64 --wrap=32); do
     request "${keys[at++]}" kv/put "{\"key\":\"$coded\",\"value\":\"$coded\"}"
@@ -113,8 +117,8 @@ log_answers() { # HOST
       body+=$line
       continue
     fi
-    if [[ $line == 'answered 200 load/'* && $body =~ \"revision\":\ *\"([0-9]+)\" ]]; then
-      newest=${BASH_REMATCH[1]}
+    if [[ $line == 'answered '20[01]' '*load/* && $body =~ \"(revision|modifiedIndex)\":\ *\"?([0-9]+) ]]; then
+      newest=${BASH_REMATCH[2]}
       echo "${line##* } $newest $1" >>"$log"
     elif [[ $body == *@(auth|user name)* ]]; then
       wants_login=yes
@@ -128,7 +132,7 @@ log_answers() { # HOST
 check_load() { # [--skip-down]
   [[ ${1:---skip-down} == --skip-down ]] || refuse "deploy/lab load check takes --skip-down or nothing, not '$1'."
   [[ -s $(load_log) ]] || fail "No write is logged yet; start the clients: deploy/lab load start"
-  local owed members host lacking checked=0 code=0
+  local owed members host lacking checked=() code=0
   touch "$state/given-up"
   owed=$(awk 'FILENAME == ARGV[1] { gone[$1]; next } !($1 in gone) { print $1, $2 }' "$state/given-up" "$(load_log)" | sort)
   [[ -n $owed ]] || fail "Every logged write was given up, so there is nothing to look for."
@@ -138,7 +142,7 @@ check_load() { # [--skip-down]
   fi
   for host in $members; do
     if has_owed_writes "$host" || catches_up "$host" "$@"; then
-      checked=$((checked + 1))
+      checked+=("$host")
       say "$(label_of_member "$host"): has all $(wc -l <<<"$owed") acknowledged writes"
     elif (($# > 0)) && { [[ $lacking == "$silent" ]] || ! is_unharmed "$host"; }; then
       say "$(label_of_member "$host"): NOT CHECKED, it is down or broken"
@@ -147,7 +151,8 @@ check_load() { # [--skip-down]
       code=1
     fi
   done
-  ((checked > 0 || code > 0)) || fail "No member can be read, so the acknowledged writes are not checked."
+  ((${#checked[@]} > 0 || code > 0)) || fail "No member can be read, so the acknowledged writes are not checked."
+  ! has_v2_keys || compare_v2_keys "${checked[@]}" || code=1
   return "$code"
 }
 
@@ -156,13 +161,15 @@ catches_up() { # HOST [--skip-down]
   [[ $# == 1 || $lacking != "$silent" ]] && is_unharmed "$1" && await has_owed_writes_or_is_current "$1" && has_owed_writes "$1"
 }
 
-has_owed_writes_or_is_current() { has_owed_writes "$1" || etcdctl_in_host "$1" get load >/dev/null 2>&1; } # HOST
+has_owed_writes_or_is_current() { # HOST
+  has_owed_writes "$1" || if has_v2_keys; then serves_v2 "$1"; else etcdctl_in_host "$1" get load >/dev/null 2>&1; fi
+}
 
 # Prints the hosts that a member's peer URL or client URL names. A fault may have spoiled one of the two.
 listed_members() {
   local host list
   for host in $(writable_hosts); do
-    list=$(etcdctl_in_host "$host" --command-timeout=2s member list 2>/dev/null) || continue
+    list=$(if has_v2_keys; then call_v2 "$host" members 2 --fail; else etcdctl_in_host "$host" --command-timeout=2s member list; fi 2>/dev/null) || continue
     grep -oE "//(node|$subnet\.)[1-9]:" <<<"$list" | sed 's/.*\(.\):/\1/' | sort -u
     return
   done
@@ -175,9 +182,13 @@ silent='does not answer'
 has_owed_writes() { # HOST
   local held missing
   lacking=$silent
-  held=$(etcdctl_in_host "$1" get load/ --prefix --consistency=s --write-out=fields 2>/dev/null) || return 1
-  missing=$(tr -d '"' <<<"$held" | awk '$1 == "Key" { key = $3 } $1 == "ModRevision" { revision = $3 } $1 == "Value" && $3 == key { print key, revision }' \
-    | sort | comm -13 - <(echo "$owed"))
+  held=$(if has_v2_keys; then v2_writes_of "$1"; else v3_writes_of "$1"; fi) || return 1
+  missing=$(sort <<<"$held" | comm -13 - <(echo "$owed"))
   lacking="lacks $(wc -l <<<"$missing") of $(wc -l <<<"$owed") acknowledged writes, such as ${missing%% *}"
   [[ -z $missing ]]
+}
+
+v3_writes_of() { # HOST: prints KEY REVISION
+  etcdctl_in_host "$1" get load/ --prefix --consistency=s --write-out=fields 2>/dev/null | tr -d '"' \
+    | awk '$1 == "Key" { key = $3 } $1 == "ModRevision" { revision = $3 } $1 == "Value" && $3 == key { print key, revision }'
 }

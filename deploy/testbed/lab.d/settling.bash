@@ -24,9 +24,15 @@ await_leader() { await_at_most "$election_seconds" needs_no_election "$1" || tru
 needs_no_election() { etcd_is_not_running "$1" || is_cut_off "$1" || is_current "$1"; } # HOST
 
 # Its /health would be false under an alarm. A request for the alarms passes through the log, so it needs a quorum.
-is_current() { [[ $(call_member "$1" maintenance/alarm '{"action":"GET"}' 1 2>/dev/null) == *'"header"'* ]]; } # HOST
+is_current() { # HOST
+  if has_v2_keys; then serves_v2 "$1"; return; fi
+  [[ $(call_member "$1" maintenance/alarm '{"action":"GET"}' 1 2>/dev/null) == *'"header"'* ]]
+}
 
-list_served() { through "$(writable_hosts)" list_served_by; }
+list_served() {
+  ! has_v2_keys || refuse "deploy/lab load served does not list v2 keys."
+  through "$(writable_hosts)" list_served_by
+}
 
 # Prints one line at once, because the hosts are asked side by side: HOST VERSION ALARMS KEY...
 list_served_by() { # HOST

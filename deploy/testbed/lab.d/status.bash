@@ -141,19 +141,27 @@ finds_host_or_cannot() {
   ((unharmed * 2 <= choice[members]))
 }
 
-etcdctl_once_healthy() { # ARGUMENT...
+host_once_healthy() {
   local found=''
   await finds_host_or_cannot && [[ -n $found ]] || fail "No host answers as healthy; see deploy/lab status"
+  echo "$found"
+}
+
+etcdctl_once_healthy() { # ARGUMENT...
+  local found
+  found=$(host_once_healthy) || exit
   etcdctl_in_host "$found" "--dial-timeout=${wait_seconds}s" "--command-timeout=${wait_seconds}s" "$@"
 }
 
 lab_put() { # KEY VALUE
   need_lab
+  if has_v2_keys; then etcdctl_v2 set -- "$1" "$2" >/dev/null; return; fi
   etcdctl_once_healthy put -- "$1" "$2" >/dev/null
 }
 
 lab_get() { # KEY
   need_lab
+  if has_v2_keys; then etcdctl_v2 get --quorum -- "$1"; return; fi
   local answer
   answer=$(etcdctl_once_healthy get -- "$1")
   [[ -n $answer ]] || fail "There is no key '$1'."

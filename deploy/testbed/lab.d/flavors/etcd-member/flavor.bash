@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034  # the lab reads the names
+# shellcheck shell=bash disable=SC2034,SC2154  # the lab reads the names, and has `choice`
 # Container Linux's etcd-member.service, with the drop-in that a Container Linux Config compiles to. Settings are flags.
 
 etcd_unit=etcd-member.service
@@ -11,7 +11,8 @@ write_settings() { # HOST TOKEN
   mkdir -p "$directory"
   {
     echo '[Service]'
-    has_v2 || echo 'UnsetEnvironment=ETCD_ENABLE_V2'
+    etcd_is_from 4 || echo "Environment=\"ETCD_IMAGE_TAG=v${choice[etcd]}\""
+    enables_v2 || echo 'UnsetEnvironment=ETCD_ENABLE_V2'
     echo 'ExecStart='
     # shellcheck disable=SC2016  # systemd expands it
     printf '%s' 'ExecStart=/usr/lib/coreos/etcd-wrapper $ETCD_OPTS'
