@@ -15,7 +15,7 @@ piece_names() { awk '!/^#/ && $2 == "takes" { print $1 }' "$suite_table"; }
 # A piece runs like a suite, so SUITE below may also be SUITE/PIECE.
 is_suite() { [[ $'\n'$(suite_names && piece_names)$'\n' == *$'\n'"$1"$'\n'* ]]; }
 
-describe_suites() { sed -n 's/^\([a-z]*\)  *about  */\1\t/p' "$suite_table" | awk -F'\t' '{ printf "  %-12s %s\n", $1, $2 }'; }
+describe_suites() { sed -n 's/^\([a-z-]*\)  *about  */\1\t/p' "$suite_table" | awk -F'\t' '{ printf "  %-15s %s\n", $1, $2 }'; }
 
 # Prints the arguments of each row of this kind, whose name matches the expression.
 own_rows() { sed -n "s,^$1  *$2\( \+\|$\),,p" "$suite_table"; } # NAME KIND
