@@ -90,6 +90,7 @@ refuse_bad_etcd() {
   [[ ${choice[etcd]:-3.5.0} =~ ^(2\.3\.8|3\.1\.16|3\.2\.21|3\.3\.11|3\.([5-9]|[1-9][0-9])\.[0-9]{1,3})$ ]] \
     || refuse "deploy/lab up --etcd takes 2.3.8, 3.1.16, 3.2.21, 3.3.11 or a release from 3.5.0 on, as in 3.6.17, not '${choice[etcd]}'; --suite bookworm has $(etcd_of_suite bookworm)."
   ! is_etcd_2 || choice[v2-keys]=yes
+  ! is_etcd_2 || [[ ${choice[flavor]} != config-file ]] || refuse "etcd 2 reads no configuration file; take the flavor etcd2."
   if has_v2_keys || ! etcd_is_from 4; then
     ! has_containers || refuse "The flavor ${choice[flavor]} has neither --v2-keys nor an etcd before 3.5; take etcd2 or etcd-member."
     ! has_auth || refuse "The lab has --auth only from etcd 3.4 on, and not with --v2-keys."
