@@ -170,7 +170,6 @@ class SecondGenerationTest {
                                         OLD.dead(3, 2)
                                                 .host(1, SecondGenerationTest::away)
                                                 .host(3, SecondGenerationTest::away)),
-                                no(new PromoteProxy(), "promote proxy 10.0.1.2", OLD.withProxy(1)),
                                 no(
                                         new PromoteProxy(),
                                         "promote proxy 10.0.1.4",

@@ -1,6 +1,8 @@
 package dev.quorate.contract;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,6 +38,20 @@ public final class EtcdBinary {
                 .orElseThrow(() -> new IllegalStateException(
                         "These tests run a real etcdctl 3.4 and there is none: run `deploy/tools/etcd-binary etcdctl`"
                                 + " once, or install etcd-client, or set -Dquorate.etcdctl=/path/to/etcdctl."));
+    }
+
+    /// Returns exactly this release, which `deploy/tools/etcd-binary` fetches once.
+    public static Path ofRelease(String version) throws IOException {
+        var process = new ProcessBuilder("../../deploy/tools/etcd-binary", "etcd", version)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (var out = process.getInputStream()) {
+            var path = Path.of(new String(out.readAllBytes(), StandardCharsets.UTF_8).strip());
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IOException("etcd " + version + " could not be fetched");
+            }
+            return path;
+        }
     }
 
     /// Returns the etcd that all tests run, and the 3.5 binary if one is named.

@@ -140,7 +140,7 @@ public abstract class EtcdContract {
     void members_with_the_same_data_tell_the_same_hash() {
         var revision = current(settled().getFirst()).revision();
         var hashes = endpoints().stream()
-                .map(endpoint -> etcd().readHash(endpoint, revision, Await.DEADLINE))
+                .map(endpoint -> readHash(endpoint, revision, Await.DEADLINE))
                 .toList();
         assertThat(hashes)
                 .hasSize(3)
@@ -151,11 +151,9 @@ public abstract class EtcdContract {
                         hashed -> assertThat(hashed.revision()).isEqualTo(revision));
     }
 
-    @Test
-    void a_revision_that_is_yet_to_come_has_no_hash() {
-        var revision = current(settled().getFirst()).revision();
-        assertThat(etcd().readHash(endpoints().getFirst(), revision + 1000, Await.DEADLINE))
-                .isEqualTo(new DataHash.Behind());
+    /// etcd 2 has only the hash of its v2 keys.
+    DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return etcd().readHash(endpoint, revision, deadline);
     }
 
     @Test
@@ -164,9 +162,9 @@ public abstract class EtcdContract {
         settled();
         killMember(1);
         freezeMember(2);
-        assertThat(etcd().readHash(endpoints().get(1), 1, Await.DEADLINE))
+        assertThat(readHash(endpoints().get(1), 1, Await.DEADLINE))
                 .isEqualTo(new DataHash.Failed("connection refused"));
-        assertThat(etcd().readHash(endpoints().get(2), 1, SHORT))
+        assertThat(readHash(endpoints().get(2), 1, SHORT))
                 .isEqualTo(new DataHash.Failed("no answer within " + Amounts.duration(SHORT)));
         thawMember(2);
     }

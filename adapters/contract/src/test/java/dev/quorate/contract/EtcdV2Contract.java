@@ -2,13 +2,21 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Further promises of an EtcdPort for members with only the v2 API: a call that v2 lacks is refused and not sent.
 public abstract class EtcdV2Contract extends EtcdContract {
+    @Override
+    DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return etcd().readV2Hash(endpoint, revision, deadline);
+    }
+
     @Test
     void what_the_v2_api_does_not_have_is_refused_and_changes_nothing() {
         var seen = settled();

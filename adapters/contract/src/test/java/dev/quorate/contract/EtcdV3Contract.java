@@ -2,6 +2,7 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
@@ -16,6 +17,13 @@ import org.junit.jupiter.api.Test;
 /// Further promises of an EtcdPort for v3 members, which behave as etcd 3.4 does. An add needs all voters connected
 /// for five seconds, a removal needs a majority of them, and only one learner is allowed.
 public abstract class EtcdV3Contract extends EtcdContract {
+    @Test
+    void a_revision_that_is_yet_to_come_has_no_hash() {
+        var revision = current(settled().getFirst()).revision();
+        assertThat(readHash(endpoints().getFirst(), revision + 1000, Await.DEADLINE))
+                .isEqualTo(new DataHash.Behind());
+    }
+
     @Test
     void a_learner_is_added_once_and_alone_and_is_not_promoted_before_it_is_in_sync() {
         var via = leader(settled()).endpoint();

@@ -141,8 +141,7 @@ public final class RealCluster implements AutoCloseable {
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--initial-cluster-state=" + state,
                 "--initial-cluster=" + founding() + (state.equals("new") ? "" : "," + name + "=" + peerUrl),
-                "--initial-cluster-token=" + token(),
-                "--log-outputs=stderr"));
+                "--initial-cluster-token=" + token()));
         command.addAll(more);
         processes.put(name, run(command, directory.resolve(name + ".log")));
     }

@@ -62,8 +62,14 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView observe(Url endpoint, Duration within) {
+        return withV2Store(
+                within, deadline -> observeWith(endpoint, deadline, port -> port.observe(endpoint, deadline)));
+    }
+
+    private EndpointView withV2Store(Duration within, Function<Duration, EndpointView> observer) {
         var deadline = NetworkDeadline.of(within);
-        return observeWith(endpoint, deadline, port -> port.observe(endpoint, deadline));
+        var time = GrpcDeadlines.after(deadline);
+        return http.addV2Store(observer.apply(deadline), GrpcDeadlines.remaining(time));
     }
 
     private EndpointView observeWith(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> observer) {
@@ -108,20 +114,31 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView poll(Url endpoint, Duration within) {
-        var deadline = NetworkDeadline.of(within);
+        return withV2Store(within, deadline -> pollInKnownApi(endpoint, deadline));
+    }
+
+    private EndpointView pollInKnownApi(Url endpoint, Duration deadline) {
         if (apiByEndpoint.get(endpoint) != Generation.V3 || credentials.fetch().isPresent()) {
             return observeWith(endpoint, deadline, port -> port.poll(endpoint, deadline));
         }
         var time = GrpcDeadlines.after(deadline);
         var view = grpc.poll(endpoint, deadline);
         return mayBeWrongApi(view, Generation.V3)
-                ? observe(endpoint, GrpcDeadlines.remaining(time))
+                ? observeWith(
+                        endpoint,
+                        GrpcDeadlines.remaining(time),
+                        port -> port.observe(endpoint, GrpcDeadlines.remaining(time)))
                 : blameTunnelIfDown(endpoint, view);
     }
 
     @Override
     public void onDisconnect(Runnable listener) {
         grpc.onDisconnect(listener);
+    }
+
+    @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return http.readV2Hash(endpoint, upToIndex, NetworkDeadline.of(deadline));
     }
 
     @Override

@@ -95,6 +95,11 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return new DataHash.Unable("gRPC does not show v2 keys");
+    }
+
+    @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return executor.runWithin(deadline, () -> hashReader.readHash(endpoint, revision, deadline))
                 .orElseGet(() ->

@@ -40,7 +40,7 @@ final class GrpcOutcomes {
             case INVALID_ARGUMENT, OUT_OF_RANGE ->
                 new Refused("etcd does not accept " + target + " as an argument" + quoteMessage(failure)
                         + "; nothing was changed.");
-            case UNIMPLEMENTED -> new Refused("The etcd at " + via + " does not know this call; it is older than 3.4.");
+            case UNIMPLEMENTED -> new Refused("The etcd at " + via + " is too old for this call.");
             case DEADLINE_EXCEEDED -> timedOut(within);
             case PERMISSION_DENIED, UNAUTHENTICATED -> mapAccessDenied(failure);
             case UNKNOWN -> lacksStartedMembers(failure) ? refuseTooFewMembers() : unknownOutcome(failure);

@@ -36,6 +36,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final TlsContextCache contextCache;
     private final Optional<SshTunnelPort> tunnel;
     private final DeadlineExecutor executor;
+    private final V2StoreReader storeReader;
 
     HttpEtcd(EtcdAccess access, Clock clock) {
         this.clock = clock;
@@ -43,6 +44,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
         tunnel = access.tunnel();
         contextCache = new TlsContextCache(access.tls());
         executor = new DeadlineExecutor("etcd-v2-", clock);
+        storeReader = new V2StoreReader(executor, this::connect);
     }
 
     /// Returns the endpoint's version. Empty if no etcd reports one in time.
@@ -67,12 +69,21 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
         return executor.observe(endpoint, deadline, reader, e -> NoAnswerCause.ofHttpFailure(e, deadline));
     }
 
-    /// Hashes the member's current data, because the v2 API cannot read past revisions.
+    /// Adds the v2 store to an answer that has come through either API.
+    EndpointView addV2Store(EndpointView view, Duration timeLeft) {
+        return storeReader.addTo(view, timeLeft);
+    }
+
     @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return new DataHash.Unable("etcd 2 has no database");
+    }
+
+    @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
         Callable<DataHash> hashing = () -> {
             try (var http = connect(endpoint, deadline)) {
-                return V2KeyHasher.hash(http, revision);
+                return V2KeyHasher.hash(http, upToIndex);
             } catch (IOException | TlsContextCache.UnusableFilesException e) {
                 return new DataHash.Failed(
                         NoAnswerCause.ofHttpFailure(e, deadline).clause());

@@ -8,6 +8,7 @@ import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.etcd.jetcd.api.HashKVRequest;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,10 +26,17 @@ record RootRoleProbe(AuthTokens logins) {
     Probe.Result check(Url endpoint, Duration within) {
         return tryRootOnlyCall(endpoint, within)
                 .filter(failure -> !failure.mentions("is a future revision"))
-                .map(failure -> failure.isDenial()
-                        ? new Probe.Result.Unmet(NoAnswerCause.describeDenial(NoAnswerCause.classifyDenial(failure)))
-                        : UNANSWERED)
+                .map(RootRoleProbe::explain)
                 .orElseGet(Probe.Result.Met::new);
+    }
+
+    private static Probe.Result explain(CallFailure failure) {
+        if (failure.isDenial()) {
+            return new Probe.Result.Unmet(NoAnswerCause.describeDenial(NoAnswerCause.classifyDenial(failure)));
+        }
+        return failure.code() == Status.Code.UNIMPLEMENTED
+                ? new Probe.Result.Untried("etcd before 3.3 lacks the call that I use for that")
+                : UNANSWERED;
     }
 
     private Optional<CallFailure> tryRootOnlyCall(Url endpoint, Duration within) {

@@ -44,19 +44,23 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
                 .orElseThrow(() -> notAMember("does not say which member it is"));
         var store = requireAccess(http.send("HEAD", "/v2/keys/", ""));
         var index = store.numberHeader("X-Raft-Index").orElseThrow(() -> notAMember("answers without an index"));
+        var reading = readFromQuorum();
+        // The term is that of the last applied entry. After a start, it is outdated until the quorum read has ended.
+        var term =
+                (reading instanceof Current ? http.send("HEAD", "/v2/keys/", "") : store).numberHeader("X-Raft-Term");
         var status = new Status(
                 store.clusterId(),
                 id,
                 said.server(),
                 readLeader(),
-                store.numberHeader("X-Raft-Term").orElse(0),
+                term.orElse(0),
                 index,
                 index,
                 0,
                 0,
                 false,
                 store.numberHeader("X-Etcd-Index").orElse(0));
-        return new GrpcMemberObserver.Observation(status, readFromQuorum());
+        return new GrpcMemberObserver.Observation(status, reading);
     }
 
     /// Retries while the statistics are empty. A member that sent or received exactly one entry in the last second

@@ -81,11 +81,13 @@ final class HttpEtcdTest extends EtcdV2Contract {
         var at = cluster.endpoints().getFirst();
         eventuallyReading(at);
         put(at, "value=one&ttl=600");
-        var one = etcd.readHash(at, 1, Await.DEADLINE);
+        var one = etcd.readV2Hash(at, Long.MAX_VALUE, Await.DEADLINE);
         letTimePass(Duration.ofMillis(1100));
-        assertThat(etcd.readHash(at, 1, Await.DEADLINE)).isEqualTo(one).isInstanceOf(DataHash.Hashed.class);
+        assertThat(etcd.readV2Hash(at, Long.MAX_VALUE, Await.DEADLINE))
+                .isEqualTo(one)
+                .isInstanceOf(DataHash.Hashed.class);
         put(at, "value=two&ttl=600");
-        assertThat(etcd.readHash(at, 1, Await.DEADLINE)).isNotEqualTo(one);
+        assertThat(etcd.readV2Hash(at, Long.MAX_VALUE, Await.DEADLINE)).isNotEqualTo(one);
     }
 
     private static void put(Url endpoint, String form) throws Exception {

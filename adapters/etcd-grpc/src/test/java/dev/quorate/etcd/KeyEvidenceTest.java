@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.KeyVersion;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -209,7 +212,13 @@ final class KeyEvidenceTest {
                     .orElseThrow()
                     .orElseThrow();
             var sighting = new Sighting(new ClusterId(-2), seen.revision, 50, Instant.EPOCH);
-            var mark = new HistoryMark(sighting, 2, Set.of(new MemberId(-7)), evidence, Optional.of(sighting));
+            var mark = new HistoryMark(
+                    sighting,
+                    2,
+                    Set.of(new MemberId(-7)),
+                    evidence,
+                    Optional.of(sighting),
+                    new V2Store(DataPresence.V2_KEYS, 90, Optional.of(Map.of(8L, 77L)), false));
 
             assertThat(evidence.keys()).hasSize(8);
             assertThat(new MarkText(MarkText.of(mark, "").text()).toMark()).isEqualTo(mark);

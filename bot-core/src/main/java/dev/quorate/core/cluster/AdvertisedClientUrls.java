@@ -16,6 +16,19 @@ public record AdvertisedClientUrls(ClusterState seen) {
                 .clientUrls();
     }
 
+    /// Whether the cluster has never heard from this member. A founder has a name before its first start, and only
+    /// lacks client URLs. That shows nothing where members advertise none that Quorate can parse.
+    public boolean isNeverStarted(Member member) {
+        var areAdvertised = seen.servingEndpoints().stream()
+                .flatMap(view -> view.currentMembers().stream()
+                        .filter(one -> one.id().equals(view.status().memberId())))
+                .noneMatch(own -> own.clientUrls().isEmpty());
+        return !member.started()
+                || (areAdvertised
+                        && seen.answeringAs(member.id()).isEmpty()
+                        && advertisedBy(member).isEmpty());
+    }
+
     /// Returns the members with the client URLs that tell on which host each of them is.
     List<Member> locate(List<Member> members) {
         return members.stream()

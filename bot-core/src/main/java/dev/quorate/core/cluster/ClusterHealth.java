@@ -137,6 +137,11 @@ public sealed interface ClusterHealth permits Picture {
             return !versions().isEmpty() && versions().stream().allMatch(version -> version.generation() == generation);
         }
 
+        /// Whether every healthy member has this capability.
+        public boolean has(Capability capability) {
+            return versions().stream().allMatch(version -> version.has(capability));
+        }
+
         public Quorum quorum() {
             return new Quorum(voters().size(), healthyVoters().size());
         }

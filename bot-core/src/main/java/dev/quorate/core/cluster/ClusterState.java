@@ -256,6 +256,26 @@ public record ClusterState(
                 .max(Version::compareTo);
     }
 
+    /// Whether the members that answer, or else the installed programs, are all of releases without this capability.
+    public boolean lacks(Capability capability) {
+        var running = answered().stream().map(view -> view.status().version());
+        var installed = hosts.stream().flatMap(host -> host.seen().flatMap(HostView.Facts::etcdVersion).stream());
+        var versions = (answered().isEmpty() ? installed : running).toList();
+        return !versions.isEmpty() && versions.stream().noneMatch(version -> version.has(capability));
+    }
+
+    /// Whether clients have written v2 keys, as a member, its files or an earlier observation shows.
+    public boolean hasV2Keys() {
+        return lineage.v2().hasKeys()
+                || answered().stream().anyMatch(view -> view.status().v2().hasKeys())
+                || hosts.stream().anyMatch(host -> presenceOn(host.address()) == DataPresence.V2_KEYS);
+    }
+
+    /// Whether the files on this host have data, as far as they were read.
+    public DataPresence presenceOn(Address host) {
+        return data(host).map(DataPresence::of).orElse(DataPresence.UNKNOWN);
+    }
+
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer
     /// members could not elect a leader.
     public boolean mayBeElecting() {
@@ -339,7 +359,9 @@ public record ClusterState(
     /// running etcd may be unread, but a restore gives its database one entry for each member.
     public boolean holdsUnusedRestore(Address host) {
         var data = data(host).filter(found -> found.wal().isPresent()).orElse(null);
-        var stored = database(host).filter(found -> found.revision() > 1).orElse(null);
+        var stored = database(host)
+                .filter(found -> DataPresence.ofDatabase(found.revision()).hasData())
+                .orElse(null);
         if (data == null || stored == null || findAnswerAt(host).isPresent()) {
             return false;
         }

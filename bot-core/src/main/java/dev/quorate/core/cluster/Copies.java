@@ -32,6 +32,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     public static List<Held> held(ClusterState seen) {
         var all = Copy.furthestFirst(seen.addresses(), host -> Copy.on(host, seen)).stream()
                 .flatMap(host -> Copy.on(host, seen).stream()
+                        .filter(copy -> !copy.hasOnlyV2Keys())
                         .map(copy -> new Held(host, copy.extent().revision())))
                 .filter(held -> held.revision() > 0)
                 .toList();
@@ -69,9 +70,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Another change at the same revision stays another one, whenever either was read. So does a lost one.
     private boolean hasConflictingWrite(Address host) {
-        return seen.database(host)
-                        .filter(stored -> stored.shared() == Shared.NO)
-                        .isPresent()
+        return seen.data(host).filter(data -> data.shared() == Shared.NO).isPresent()
                 || Copy.on(host, seen)
                         .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
                         .isPresent();
@@ -223,9 +222,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Detects a different history: a cluster re-created with the old ids may have written more than the old one.
     private Optional<String> findDivergence(DataDirectory data) {
-        var shared = data.database().map(DatabaseEnd::shared).orElse(Shared.UNKNOWN);
+        var shared = data.shared();
         if (shared == Shared.NO) {
-            return Optional.of("the cluster has a different write at or before that revision");
+            return Optional.of("the cluster has a different write at or before that "
+                    + (isDescribedByRevision(data) ? "revision" : "index"));
         }
         if (data.end().filter(end -> end.term() > cluster.term()).isPresent()) {
             return Optional.of("its write-ahead log has a later Raft term than the cluster");
@@ -238,7 +238,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Checks whether the cluster has compacted the change that it was asked for, and no healthy member's data is
     /// known to be older than this copy's last write. Not every file system records creation times.
     private boolean mayPredateCluster(DataDirectory data) {
-        var stored = data.database().filter(end -> end.shared() == Shared.UNKNOWN && end.revision() > 1);
+        var stored = data.database()
+                .filter(end -> end.shared() == Shared.UNKNOWN
+                        && DataPresence.ofDatabase(end.revision()).hasData());
         return stored.flatMap(DatabaseEnd::newest).isPresent()
                 && Stream.concat(creationTimes().stream().flatMap(Optional::stream), podStartTimes())
                         .allMatch(created -> wasWrittenBefore(data, created));
@@ -254,9 +256,8 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return data.times().filter(times -> times.written().isBefore(created)).isPresent();
     }
 
-    /// Without a database, as in etcd 2, the log is taken to hold changes.
     private static boolean hasAnyWrites(DataDirectory data) {
-        return data.database().map(stored -> stored.revision() > 1).orElse(true);
+        return !DataPresence.of(data).isEmpty();
     }
 
     private boolean isOlderThanAllOthers(DataDirectory data) {
@@ -289,8 +290,8 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Describes how far the cluster's data goes, in a measure that the other copy also has.
     private String describeClusterExtent(Optional<DataDirectory> other) {
-        var byRevision =
-                cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();
+        var byRevision = cluster.revision() > 0
+                && other.filter(Copies::isDescribedByRevision).isPresent();
         if (!byRevision) {
             return "Raft index " + committedIndex();
         }
@@ -298,9 +299,15 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return "revision " + cluster.revision() + (byIndexToo.isPresent() ? " and Raft index " + committedIndex() : "");
     }
 
+    private static boolean isDescribedByRevision(DataDirectory data) {
+        return data.database().isPresent()
+                && Copy.of(data, Lineage.UNKNOWN).filter(Copy::hasOnlyV2Keys).isEmpty();
+    }
+
     private String describeExtent(DataDirectory data) {
         var log = data.end().map(end -> "Raft index " + end.commit());
-        var revision = data.database().map(stored -> "revision " + stored.revision());
+        var revision =
+                data.database().filter(_ -> isDescribedByRevision(data)).map(stored -> "revision " + stored.revision());
         return isAheadOfCluster(data) && !hasHigherRevision(data) && revision.isPresent() && log.isPresent()
                 ? revision.get() + " and " + log.get()
                 : revision.or(() -> log).orElse("unreadable data");

@@ -24,7 +24,18 @@ public record Copy(
         DataExtent extent,
         Optional<LogEnd> end,
         Lineage lineage,
-        Timeline timeline) {
+        Timeline timeline,
+        DataPresence presence) {
+
+    public Copy(
+            Source source,
+            Optional<ClusterId> cluster,
+            DataExtent extent,
+            Optional<LogEnd> end,
+            Lineage lineage,
+            Timeline timeline) {
+        this(source, cluster, extent, end, lineage, timeline, DataPresence.ofDatabase(extent.revision()));
+    }
 
     public Copy(Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
         this(source, cluster, extent, end, lineage, Timeline.UNKNOWN);
@@ -78,13 +89,15 @@ public record Copy(
         var source = data.end().isPresent() ? Source.LOG : Source.DATABASE;
         var cluster = data.wal().map(HostView.WalIdentity::cluster);
         return DataExtent.of(data)
-                .map(extent ->
-                        new Copy(source, cluster, extent, data.end(), lineage).placed(open -> open.locate(data)));
+                .map(extent -> new Copy(source, cluster, extent, data.end(), lineage)
+                        .with(DataPresence.of(data))
+                        .placed(open -> open.locate(data)));
     }
 
     public static Copy of(EndpointView.Status status, Lineage lineage) {
         var cluster = Optional.of(status.clusterId());
         return new Copy(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage)
+                .with(DataPresence.of(status))
                 .placed(open -> open.locate(status));
     }
 
@@ -97,6 +110,7 @@ public record Copy(
         var source = committed > 0 ? Source.STATUS : Source.REVISION;
         var extent = new DataExtent(health.revision(), health.revision(), 0, committed);
         return new Copy(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage())
+                .with(DataPresence.of(health, seen))
                 .placed(_ -> Timeline.CURRENT);
     }
 
@@ -105,13 +119,17 @@ public record Copy(
                 .placed(open -> open.locate(snapshot, lineage));
     }
 
+    /// Only the database of such a copy is read, so it may have the v2 keys that the cluster had.
     public static Copy of(AsideCopy aside, Lineage lineage) {
+        var v2 = lineage.v2().hasKeys() ? DataPresence.UNKNOWN : DataPresence.NONE;
         return atRevision(lineage.clusterSetAsideIn(aside.path()), aside.revision(), lineage)
+                .with(DataPresence.ofDatabase(aside.revision()).or(v2))
                 .placed(open -> aside.database().map(open::locate).orElse(Timeline.UNKNOWN));
     }
 
     public static Copy of(Sighting sighting, Lineage lineage) {
         return atRevision(Optional.of(sighting.cluster()), sighting.revision(), lineage)
+                .with(DataPresence.of(sighting.revision(), lineage.v2()))
                 .placed(open -> open.lost().equals(sighting) ? Timeline.LOST : Timeline.UNKNOWN);
     }
 
@@ -120,7 +138,11 @@ public record Copy(
     }
 
     public Copy in(Timeline side) {
-        return new Copy(source, cluster, extent, end, lineage, side);
+        return new Copy(source, cluster, extent, end, lineage, side, presence);
+    }
+
+    private Copy with(DataPresence found) {
+        return new Copy(source, cluster, extent, end, lineage, timeline, found);
     }
 
     /// Whether one of the two has writes that the cluster has lost, and the other is of the history that followed.
@@ -157,7 +179,7 @@ public record Copy(
 
     /// Whether no key was ever written, as on a member that lost its disk and bootstrapped its cluster again.
     public boolean isEmpty() {
-        return extent.revision() == 1;
+        return presence.isEmpty();
     }
 
     /// Whether the other copy has another cluster id that this one gives way to: a later one, or one with data.
@@ -175,6 +197,9 @@ public record Copy(
         }
         if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
             return other.isOutdatedBy(this);
+        }
+        if (hasV2KeysUnlike(other) || other.hasV2KeysUnlike(this)) {
+            return hasV2KeysUnlike(other);
         }
         if (hasHigherRevisionThan(other) || other.hasHigherRevisionThan(this)) {
             return hasHigherRevisionThan(other);
@@ -202,6 +227,9 @@ public record Copy(
         if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
             return isOutdatedBy(other);
         }
+        if (hasV2KeysUnlike(other) || other.hasV2KeysUnlike(this)) {
+            return other.hasV2KeysUnlike(this);
+        }
         if (source == Source.DATABASE) {
             return other.extent.revision() > extent.revision();
         }
@@ -211,7 +239,10 @@ public record Copy(
         // The log of an empty member grows too, and holds nothing that could be lost.
         var hasIndexes = source != Source.REVISION && other.source != Source.REVISION;
         return hasIndexes
-                && !(other.extent.atMost() == 1 && extent.revision() > 1)
+                && !(DataPresence.ofDatabase(other.extent.atMost())
+                                .or(other.presence)
+                                .isEmpty()
+                        && presence.hasData())
                 && other.committedIndex() > extent.index();
     }
 
@@ -235,6 +266,17 @@ public record Copy(
         return Math.min(extent.index(), end.map(LogEnd::commit).orElse(Long.MAX_VALUE));
     }
 
+    /// No revision counts v2 keys, and the log of an empty member may be the longer one.
+    private boolean hasV2KeysUnlike(Copy empty) {
+        return presence == DataPresence.V2_KEYS && empty.isEmpty();
+    }
+
+    /// Whether it has data of which its revision says nothing.
+    public boolean hasOnlyV2Keys() {
+        return presence == DataPresence.V2_KEYS
+                && !DataPresence.ofDatabase(extent.revision()).hasData();
+    }
+
     private boolean hasHigherRevisionThan(Copy other) {
         return extent.revision() > other.extent.atMost();
     }
@@ -245,6 +287,7 @@ public record Copy(
 
     /// For people: `revision 298 (Raft index 310)`.
     public String words() {
-        return extent.words() + (timeline == Timeline.LOST ? " from before the loss of data" : "");
+        var amount = hasOnlyV2Keys() ? "v2 keys up to Raft index " + extent.index() : extent.words();
+        return amount + (timeline == Timeline.LOST ? " from before the loss of data" : "");
     }
 }

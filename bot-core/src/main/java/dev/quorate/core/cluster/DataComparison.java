@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 /// Whether the healthy voters hold the same data, as far as one observation shows. Lag is not a difference.
 public sealed interface DataComparison {
     /// No difference was seen. If hashes were not compared, `unhashed` says why.
-    record Equal(int members, long revision, Optional<String> unhashed) implements DataComparison {
+    record Equal(int members, long revision, Optional<String> unhashed, boolean hasV2Keys) implements DataComparison {
+        public Equal(int members, long revision, Optional<String> unhashed) {
+            this(members, revision, unhashed, false);
+        }
+
         /// Whether the hashes of several members were compared.
         public boolean isProven() {
             return members > 1 && unhashed.isEmpty();
@@ -26,7 +30,8 @@ public sealed interface DataComparison {
             }
             return unhashed.map(why -> members + " members have the same revision, " + revision
                             + "; their hashes were not compared: " + why)
-                    .orElse(members + " members hold the same data at revision " + revision);
+                    .orElse(members + " members hold the same " + (hasV2Keys ? "visible keys" : "data")
+                            + " at revision " + revision + (hasV2Keys ? "; hidden v2 keys were not compared" : ""));
         }
     }
 
@@ -158,7 +163,8 @@ public sealed interface DataComparison {
     /// Returns the voters with equal hashes if they are more than half of all voters; otherwise none.
     static Set<MemberId> agreeing(ClusterState seen, ClusterHealth.Clear health) {
         var agreeing = switch (of(seen, health)) {
-            case Equal(_, _, var unhashed) -> unhashed.isEmpty() ? health.healthyVoters() : List.<Member>of();
+            case Equal(_, _, var unhashed, _) ->
+                unhashed.isEmpty() ? health.healthyVoters() : List.<Member>of();
             case Different different ->
                 different
                         .majority()
@@ -202,7 +208,12 @@ public sealed interface DataComparison {
                 .flatMap(side -> MemberData.groupByRevision(side).stream())
                 .toList();
         if (byRevision.size() == 1) {
-            return compareHashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2));
+            return compareHashes(
+                    all,
+                    furthest.get().revision(),
+                    voters,
+                    health.isAll(Generation.V2)
+                            || all.stream().anyMatch(one -> one.v2().mayHaveKeys()));
         }
         var groups = byRevision.stream().flatMap(group -> splitByHash(group).stream());
         return new Different(groups.toList(), voters);
@@ -218,7 +229,7 @@ public sealed interface DataComparison {
         return List.of(new Group(members.stream().map(MemberData::member).toList(), revision, Optional.empty()));
     }
 
-    private static DataComparison compareHashes(List<MemberData> all, long revision, int voters, boolean old) {
+    private static DataComparison compareHashes(List<MemberData> all, long revision, int voters, boolean hasV2Keys) {
         var why = all.stream()
                 .flatMap(member -> explainPendingHash(member).stream())
                 .findFirst();
@@ -229,19 +240,18 @@ public sealed interface DataComparison {
                 .flatMap(member -> explainMissingHash(member).stream())
                 .findFirst();
         if (all.size() == 1 || unable.isPresent()) {
-            return new Equal(all.size(), revision, all.size() == 1 ? Optional.empty() : unable);
+            return new Equal(all.size(), revision, all.size() == 1 ? Optional.empty() : unable, hasV2Keys);
         }
         var hashed = collectHashes(all);
         if (hashed.stream().map(DataHash.Hashed::revision).distinct().count() > 1) {
-            var changing = "clients wrote while I read the keys";
-            return old ? new Equal(all.size(), revision, Optional.of(changing)) : new Open(changing);
+            return new Open("clients wrote while I read the keys");
         }
         if (hashed.stream().map(DataHash.Hashed::compactRevision).distinct().count() > 1) {
             return new Open("a compaction ran while the members were hashed");
         }
         var groups = groupByHash(all, hashed);
         return groups.size() == 1
-                ? new Equal(all.size(), hashed.getFirst().revision(), Optional.empty())
+                ? new Equal(all.size(), hashed.getFirst().revision(), Optional.empty(), hasV2Keys)
                 : new Different(groups, voters);
     }
 
@@ -254,13 +264,17 @@ public sealed interface DataComparison {
     }
 
     private static List<Group> groupByHash(List<MemberData> all, List<DataHash.Hashed> hashed) {
-        var groups = new LinkedHashMap<DataHash.Hashed, List<Member>>();
+        var groups = new LinkedHashMap<DataHash.Hashed, List<MemberData>>();
         for (var number = 0; number < all.size(); number++) {
-            groups.computeIfAbsent(hashed.get(number), _ -> new ArrayList<>())
-                    .add(all.get(number).member());
+            groups.computeIfAbsent(hashed.get(number), _ -> new ArrayList<>()).add(all.get(number));
         }
         var found = new ArrayList<Group>();
-        groups.forEach((hash, members) -> found.add(new Group(members, hash.revision(), Optional.of(hash.hash()))));
+        groups.forEach((hash, members) -> {
+            // The hash of etcd 2 belongs to no revision.
+            var revision =
+                    members.getFirst().v2().isOnlyStore() ? members.getFirst().later() : hash.revision();
+            found.add(new Group(members.stream().map(MemberData::member).toList(), revision, Optional.of(hash.hash())));
+        });
         return found;
     }
 

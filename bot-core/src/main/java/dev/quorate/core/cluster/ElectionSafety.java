@@ -23,7 +23,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         }
 
         boolean hasNoData() {
-            return forgot && copy.extent().revision() <= 1;
+            return forgot && !copy.presence().hasData();
         }
 
         /// Says how far this member is behind. A database without its log may lag behind what the member has.
@@ -115,16 +115,16 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             return true;
         }
         var answer = data.wal().flatMap(wal -> seen.answeringAs(wal.member()));
-        var isEmpty = data.database().isPresent()
-                ? data.database().get().revision() <= 1
-                : answer.filter(view -> view.status().revision() == 1).isPresent();
-        return isEmpty && isClusterNonEmpty();
+        var presence = DataPresence.of(data) == DataPresence.UNKNOWN
+                ? answer.map(view -> DataPresence.of(view.status())).orElse(DataPresence.UNKNOWN)
+                : DataPresence.of(data);
+        return presence.isEmpty() && isClusterNonEmpty();
     }
 
     /// A member that the list has as unstarted has acknowledged nothing.
     private boolean isNewlyRestored(DataDirectory data) {
         var id = data.wal().map(HostView.WalIdentity::member);
-        return data.database().filter(stored -> stored.revision() > 1).isPresent()
+        return DataPresence.of(data).hasData()
                 && seen.lastMemberList().stream()
                         .anyMatch(member -> !member.started() && id.equals(Optional.of(member.id())));
     }
@@ -197,7 +197,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             return Optional.empty();
         }
         var host = forgetful.get().host();
-        var kind = forgetful.get().copy().extent().revision() <= 1 ? "empty" : "older";
+        var kind = forgetful.get().hasNoData() ? "empty" : "older";
 
         return refuseStart(
                 host + " would vote with " + kind + " data, and " + unread.getFirst()
@@ -340,11 +340,13 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     private boolean isClusterNonEmpty() {
         return seen.before()
-                        .filter(earlier -> earlier.revision() > 1 && isRejoin())
+                        .filter(earlier ->
+                                Copy.of(earlier, seen.lineage()).presence().hasData() && isRejoin())
                         .isPresent()
                 || relevantHosts()
                         .flatMap(host -> Copy.on(host, seen).stream())
-                        .anyMatch(copy -> isOfThisCluster(copy) && copy.extent().revision() > 1);
+                        .anyMatch(
+                                copy -> isOfThisCluster(copy) && copy.presence().hasData());
     }
 
     private boolean isOfThisCluster(Copy copy) {

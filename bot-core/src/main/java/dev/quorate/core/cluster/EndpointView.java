@@ -46,7 +46,7 @@ public sealed interface EndpointView {
     /// Maintenance.Status of one member. `leader` is MemberId.NOBODY if it knows none; sizes are in bytes.
     /// etcd's list of errors is left out: it only reports a missing leader and, on each member, the alarms of
     /// the whole cluster, which `Current` has. `revision` is the newest that the member itself has applied; 0 if
-    /// not reported.
+    /// not reported. `v2` is read last, after the linearizable read.
     record Status(
             ClusterId clusterId,
             MemberId memberId,
@@ -58,7 +58,35 @@ public sealed interface EndpointView {
             long dbBytes,
             long dbInUseBytes,
             boolean learner,
-            long revision) {
+            long revision,
+            V2Store v2) {
+        public Status(
+                ClusterId clusterId,
+                MemberId memberId,
+                Version version,
+                MemberId leader,
+                long term,
+                long raftIndex,
+                long appliedIndex,
+                long dbBytes,
+                long dbInUseBytes,
+                boolean learner,
+                long revision) {
+            this(
+                    clusterId,
+                    memberId,
+                    version,
+                    leader,
+                    term,
+                    raftIndex,
+                    appliedIndex,
+                    dbBytes,
+                    dbInUseBytes,
+                    learner,
+                    revision,
+                    V2Store.OFF);
+        }
+
         public Status(
                 ClusterId clusterId,
                 MemberId memberId,
@@ -85,6 +113,14 @@ public sealed interface EndpointView {
         }
 
         public Status at(long newest) {
+            return copyWith(newest, v2);
+        }
+
+        public Status with(V2Store read) {
+            return copyWith(revision, read);
+        }
+
+        private Status copyWith(long newest, V2Store read) {
             return new Status(
                     clusterId,
                     memberId,
@@ -96,7 +132,8 @@ public sealed interface EndpointView {
                     dbBytes,
                     dbInUseBytes,
                     learner,
-                    newest);
+                    newest,
+                    read);
         }
     }
 

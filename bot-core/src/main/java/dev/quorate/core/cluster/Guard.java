@@ -142,7 +142,7 @@ public final class Guard {
     private static Objection objectToMissingVotes(Reason reason, String why, ClusterHealth.Clear now) {
         if (now.downVoters().isEmpty()) {
             // With all voters up, only a second voter costs the quorum.
-            return new Objection(reason, why, "Add the member as a learner, which needs etcd 3.4 or later.");
+            return new Objection(reason, why, "Add a second member with `add member` first.");
         }
         var down = now.downVoters().getFirst();
         var instead = "Bring " + down.where() + " back first, then ask again. To see why it is down, ask "
@@ -165,8 +165,11 @@ public final class Guard {
                             "An election takes a few seconds. Ask again. If the answer is the same, ask `diagnose`.")));
         }
         return switch (change) {
+            // A leader that cannot hand over is stopped, and the others elect a new one.
             case Change.Stop(var id) ->
-                (id.equals(now.leader()) && canTransferLeadership(now)) ? requireLeaderMove(id, now) : Optional.empty();
+                (id.equals(now.leader()) && now.has(Capability.MOVE_LEADER))
+                        ? requireLeaderMove(id, now)
+                        : Optional.empty();
             case Change.RemoveMember(var id) -> id.equals(now.leader()) ? requireLeaderMove(id, now) : Optional.empty();
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
@@ -177,11 +180,6 @@ public final class Guard {
                                         + " is not a healthy voting member, so it cannot become leader.");
             case Change.AddLearner _, Change.AddVoter _, Change.Promote _ -> Optional.empty();
         };
-    }
-
-    /// etcd 2 cannot transfer leadership, so its leader is stopped and the others elect a new one.
-    private static boolean canTransferLeadership(ClusterHealth.Clear now) {
-        return !now.isAll(Generation.V2);
     }
 
     private static Optional<Objection> requireLeaderMove(MemberId id, ClusterHealth.Clear now) {

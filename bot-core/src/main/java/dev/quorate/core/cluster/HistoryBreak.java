@@ -98,8 +98,8 @@ public record HistoryBreak(
     /// that has served since.
     Timeline locate(HostView.DataDirectory data) {
         var wal = data.wal().orElse(null);
-        var stored = data.database().orElse(null);
-        if (wal == null || stored == null) {
+        var stored = data.database();
+        if (wal == null || (stored.isEmpty() && DataPresence.of(data) == DataPresence.UNKNOWN)) {
             return Timeline.UNKNOWN;
         }
         if (!lost.cluster().equals(found.cluster()) && wal.cluster().equals(found.cluster())) {
@@ -112,20 +112,35 @@ public record HistoryBreak(
             return Timeline.CURRENT;
         }
         // A member can take the cluster's entries on top of the lost writes without being seen to serve.
-        if (holders.contains(wal.member()) || (!servedBy.contains(wal.member()) && beginsWithLostWrite(stored))) {
+        if (holders.contains(wal.member())
+                || (!servedBy.contains(wal.member())
+                        && stored.filter(this::beginsWithLostWrite).isPresent())) {
             return Timeline.LOST;
         }
-        if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
+        if (data.shared() == Shared.YES
+                || stored.filter(end -> endsWithOneOf(currentWrites, end)).isPresent()) {
             return Timeline.CURRENT;
         }
-        if (endsWithOneOf(lostWrites, stored) || stored.shared() == Shared.NO) {
+        if (data.shared() == Shared.NO
+                || stored.filter(end -> endsWithOneOf(lostWrites, end)).isPresent()) {
             return Timeline.LOST;
         }
         if (servedBy.contains(wal.member())) {
             var isWrittenSince = data.times().filter(times -> times.written().isAfter(found.at()));
             return isWrittenSince.isPresent() ? Timeline.CURRENT : Timeline.UNKNOWN;
         }
-        return locateEarlier(stored.revision());
+        return hasLostV2Writes(data)
+                ? Timeline.LOST
+                : locateEarlier(stored.map(DatabaseEnd::revision).orElse(0L));
+    }
+
+    /// Only the log counts v2 writes. This one goes as far as the lost history did, or further than the cluster after
+    /// the loss.
+    private boolean hasLostV2Writes(HostView.DataDirectory data) {
+        var firstLost = found.index() == 0 ? lost.index() : Math.min(lost.index(), found.index() + 1);
+        return DataPresence.of(data) == DataPresence.V2_KEYS
+                && firstLost > 0
+                && data.end().filter(end -> end.index() >= firstLost).isPresent();
     }
 
     /// Places a database by its keys alone. One with writes of both sides stays unplaced.

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What one host showed over SSH, or why it could not be observed.
 public sealed interface HostView {
@@ -512,6 +513,7 @@ public sealed interface HostView {
     /// - `database`: how far its database goes; known under the same conditions as `end`
     /// - `times`: when the data was created and last written; empty if there is none
     /// - `damaged`: whether the log was read and etcd would not start from it
+    /// - `v2`: what its files show of the v2 store; known under the same conditions as `end`
     record DataDirectory(
             String path,
             boolean exists,
@@ -522,7 +524,22 @@ public sealed interface HostView {
             Optional<LogEnd> end,
             Optional<DatabaseEnd> database,
             Optional<DataTimes> times,
-            boolean damaged) {
+            boolean damaged,
+            Optional<V2Writes> v2) {
+        public DataDirectory(
+                String path,
+                boolean exists,
+                String mode,
+                String owner,
+                List<String> entries,
+                Optional<WalIdentity> wal,
+                Optional<LogEnd> end,
+                Optional<DatabaseEnd> database,
+                Optional<DataTimes> times,
+                boolean damaged) {
+            this(path, exists, mode, owner, entries, wal, end, database, times, damaged, Optional.empty());
+        }
+
         public DataDirectory(
                 String path,
                 boolean exists,
@@ -553,16 +570,32 @@ public sealed interface HostView {
         }
 
         public DataDirectory with(Optional<LogEnd> found, Optional<DatabaseEnd> stored) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, found, stored, times, false);
+            return new DataDirectory(path, exists, mode, owner, entries, wal, found, stored, times, false, v2);
         }
 
         public DataDirectory at(Optional<DataTimes> found) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, end, database, found, damaged);
+            return new DataDirectory(path, exists, mode, owner, entries, wal, end, database, found, damaged, v2);
+        }
+
+        public DataDirectory withV2(Optional<V2Writes> found) {
+            return new DataDirectory(path, exists, mode, owner, entries, wal, end, database, times, damaged, found);
+        }
+
+        /// Whether the cluster has the last writes to this data, through either API.
+        public Shared shared() {
+            var ofV2 = v2.filter(writes -> !writes.entries().isEmpty()).map(V2Writes::shared);
+            var ofDatabase = database.filter(stored -> ofV2.isEmpty()
+                            || !DataPresence.ofDatabase(stored.revision()).isEmpty())
+                    .map(DatabaseEnd::shared);
+            return Stream.concat(ofV2.stream(), ofDatabase.stream())
+                    .reduce(Shared::and)
+                    .orElse(Shared.UNKNOWN);
         }
 
         /// Returns a copy whose log is marked as one that etcd would not start from.
         public DataDirectory damaged(Optional<DatabaseEnd> stored) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, Optional.empty(), stored, times, true);
+            return new DataDirectory(
+                    path, exists, mode, owner, entries, wal, Optional.empty(), stored, times, true, v2);
         }
 
         public boolean hasMember() {

@@ -116,8 +116,10 @@ public record KeptCopies(ClusterState seen) {
 
     /// Of the snapshots, it names only the `alternatives`.
     public List<String> warnings(Copy kept, Predicate<Snapshot> alternatives) {
-        var start = "WARNING: This plan keeps no writes after revision "
-                + kept.extent().atMost() + ", but ";
+        var start = kept.extent().atMost() == Long.MAX_VALUE || seen.hasV2Keys()
+                ? "WARNING: This plan keeps only the writes of its source, but "
+                : "WARNING: This plan keeps no writes after revision "
+                        + kept.extent().atMost() + ", but ";
         var warnings = new ArrayList<String>();
         restoresAheadOf(kept, alternatives)
                 .forEach(reach -> warnings.add(start
@@ -166,7 +168,7 @@ public record KeptCopies(ClusterState seen) {
     /// A restore may have let revisions go back, so a later copy can have the lower one.
     private static String describeRevision(Copy ahead, Copy kept) {
         var whose = ahead.timeline() == Copy.Timeline.LOST ? " of the data that was lost" : " of the restored cluster";
-        return "revision " + ahead.extent().revision()
+        return (ahead.hasOnlyV2Keys() ? "v2 keys" : "revision " + ahead.extent().revision())
                 + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /// - `oldestKeys`: the first keys of that history, in hex, each with the revision that created it
 /// - `stops`: the hosts of the members that `stop member` has stopped, and no later plan has started or emptied
 /// - `clients`: the programs that use it, as last read
+/// - `v2`: the v2 store of the history that the bot has seen
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -34,7 +35,8 @@ public record Lineage(
         Continuity continuity,
         Map<String, Long> oldestKeys,
         Map<Address, PlannedStop> stops,
-        Clients clients) {
+        Clients clients,
+        V2Store v2) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -85,20 +87,40 @@ public record Lineage(
         this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of(), Map.of(), Clients.UNKNOWN);
     }
 
+    public Lineage(
+            List<ClusterId> had,
+            Set<ClusterId> own,
+            long reached,
+            Set<Address> heldDown,
+            Map<String, ClusterId> setAside,
+            RecordedSnapshotUses snapshots,
+            Continuity continuity,
+            Map<String, Long> oldestKeys,
+            Map<Address, PlannedStop> stops,
+            Clients clients) {
+        this(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, V2Store.OFF);
+    }
+
+    public Lineage with(V2Store known) {
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, known);
+    }
+
     public Lineage withOldestKeys(Map<String, Long> known) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients, v2);
     }
 
     public Lineage withStops(Map<Address, PlannedStop> recorded) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients);
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients, v2);
     }
 
     public Lineage with(Clients read) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read, v2);
     }
 
     public Lineage with(Continuity found) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients);
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients, v2);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -149,7 +171,8 @@ public record Lineage(
                 continuity,
                 oldestKeys,
                 stops,
-                clients);
+                clients,
+                v2);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
@@ -165,7 +188,8 @@ public record Lineage(
                 continuity,
                 oldestKeys,
                 stops,
-                clients);
+                clients,
+                v2);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -18,7 +18,20 @@ public record MemberData(
         long applied,
         long later,
         long bytes,
-        Optional<DataHash> hash) {
+        Optional<DataHash> hash,
+        V2Store v2) {
+    public MemberData(
+            Member member,
+            Url endpoint,
+            long revision,
+            long committed,
+            long applied,
+            long later,
+            long bytes,
+            Optional<DataHash> hash) {
+        this(member, endpoint, revision, committed, applied, later, bytes, hash, V2Store.OFF);
+    }
+
     /// The data of all healthy voters that answer.
     public static List<MemberData> of(ClusterState seen, ClusterHealth.Clear health) {
         return health.healthyVoters().stream()
@@ -35,7 +48,15 @@ public record MemberData(
         var later = ((EndpointView.Current) view.reading()).revision();
         var bytes = status.dbInUseBytes();
         return new MemberData(
-                member, view.endpoint(), first, status.raftIndex(), status.appliedIndex(), later, bytes, hash);
+                member,
+                view.endpoint(),
+                first,
+                status.raftIndex(),
+                status.appliedIndex(),
+                later,
+                bytes,
+                hash,
+                status.v2());
     }
 
     /// Returns the member with the highest revision, which includes every write that any member had acknowledged.
@@ -56,7 +77,7 @@ public record MemberData(
         while (!left.isEmpty()) {
             var furthest = furthest(left).orElseThrow();
             var group = left.stream()
-                    .filter(one -> one.equals(furthest) || !one.lacks(furthest))
+                    .filter(one -> one.equals(furthest) || !(one.lacks(furthest) || one.v2.conflictsWith(furthest.v2)))
                     .toList();
             groups.add(group);
             left.removeAll(group);

@@ -34,11 +34,15 @@ public enum Metric {
     STARTED("process_start_time_seconds"),
     LOGINS("grpc_server_started_total", "Authenticate"),
     /// Grows with each change of a user or a role, and when authentication is switched off.
-    AUTH_REVISION("etcd_debugging_auth_revision");
+    AUTH_REVISION("etcd_debugging_auth_revision"),
+    V2_PUTS("etcd_http_received_total", "PUT"),
+    V2_POSTS("etcd_http_received_total", "POST"),
+    V2_DELETES("etcd_http_received_total", "DELETE"),
+    V2_WATCHERS("etcd_debugging_store_watchers");
 
     private final String word;
 
-    /// Of a metric that counts calls, the one gRPC method that counts.
+    /// Of a metric that counts calls, the one gRPC or HTTP method that counts.
     private final String method;
 
     Metric(String word) {

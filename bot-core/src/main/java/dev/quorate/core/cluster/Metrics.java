@@ -21,7 +21,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     private static final Pattern PEER_LABEL = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
     private static final Pattern MINOR_VERSION_LABEL = Pattern.compile("cluster_version=\"3\\.(\\d{1,3})[\".]");
     private static final Pattern BUCKET_LABEL = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
-    private static final String METHOD_LABEL = "grpc_method=\"";
+    private static final String METHOD_LABEL = "method=\"";
     private static final Map<String, Metric> BY_KEY =
             Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::key, metric -> metric));
 
@@ -61,7 +61,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     }
 
     private static Optional<Metric> findMetric(String name, String line) {
-        var label = name.startsWith("grpc_") ? line.indexOf(METHOD_LABEL) : -1;
+        var label = name.startsWith("grpc_") || name.startsWith("etcd_http_") ? line.indexOf(METHOD_LABEL) : -1;
         var from = label + METHOD_LABEL.length();
         var method = label < 0 ? "" : line.substring(from, Math.max(from, line.indexOf('"', from)));
         return Optional.ofNullable(BY_KEY.get(name + method));

@@ -12,20 +12,22 @@ public final class ServerVerdict {
     public static Optional<String> predicted(Change change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.AddLearner _ ->
-                checkLearnerSupport(now).or(() -> checkLearnerLimit(now)).or(() -> checkAdd(now));
+                checkSupport(Capability.LEARNERS, "has no learners", now)
+                        .or(() -> checkLearnerLimit(now))
+                        .or(() -> checkAdd(now));
             case Change.AddVoter _ -> checkStartedMembers(now).or(() -> checkAdd(now));
             case Change.RemoveMember(var id) -> checkRemove(id, now);
             case Change.Promote(var url) -> now.withPeerUrl(url).flatMap(member -> checkPromote(member, now));
-            case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _, Change.MoveLeader _ ->
-                Optional.empty();
+            case Change.MoveLeader _ -> checkSupport(Capability.MOVE_LEADER, "cannot hand over the leadership", now);
+            case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _ -> Optional.empty();
         };
     }
 
-    private static Optional<String> checkLearnerSupport(ClusterHealth.Clear now) {
+    private static Optional<String> checkSupport(Capability needed, String lack, ClusterHealth.Clear now) {
         return now.versions().stream()
-                .filter(version -> !version.hasLearners())
+                .filter(version -> !version.has(needed))
                 .findFirst()
-                .map(version -> "etcd " + version + " has no learners.");
+                .map(version -> "etcd " + version + " " + lack + ".");
     }
 
     /// etcd 2 refuses no add or removal unless `strict-reconfig-check` is on. That check is off by default and is

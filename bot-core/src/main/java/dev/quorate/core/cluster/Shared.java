@@ -6,5 +6,10 @@ public enum Shared {
     /// Another change, or none: the two copies have different histories.
     NO,
     /// The check was inconclusive, usually because the cluster has compacted that revision.
-    UNKNOWN
+    UNKNOWN;
+
+    /// Combines the answers about two changes of one copy.
+    Shared and(Shared other) {
+        return this == NO || other == YES ? this : other;
+    }
 }

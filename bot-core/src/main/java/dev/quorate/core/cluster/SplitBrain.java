@@ -62,7 +62,10 @@ public record SplitBrain(List<Side> sides) {
                     .orElse("");
             var data = copy.map(known -> (isEmpty()
                                     ? "never written to"
-                                    : keys + "revision " + known.extent().revision())
+                                    : known.hasOnlyV2Keys()
+                                            ? known.words()
+                                            : keys + "revision "
+                                                    + known.extent().revision())
                             + known.cluster().map(id -> ", cluster " + id).orElse(""))
                     .orElse("data that I could not read");
             return joinHosts() + ": " + data

@@ -24,9 +24,12 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
         return major < 3 ? Generation.V2 : Generation.V3;
     }
 
-    /// Learners exist since 3.4.0.
+    public boolean has(Capability capability) {
+        return capability.isIn(this);
+    }
+
     public boolean hasLearners() {
-        return isAtLeast(3, 4, 0);
+        return has(Capability.LEARNERS);
     }
 
     /// Whether an add needs a quorum of connected voters, and not all of them.
@@ -46,7 +49,7 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
 
     /// Since 3.5 `etcdutl` restores; before, `etcdctl` did.
     public boolean hasEtcdutl() {
-        return isAtLeast(3, 5, 0);
+        return has(Capability.ETCDUTL);
     }
 
     public boolean sameMinor(Version other) {

@@ -191,7 +191,8 @@ public record FailedReads(ClusterState seen) {
                 .data()
                 .filter(_ -> exam.unread().contains(HostExam.Part.STORED_DATA))
                 .flatMap(old -> view.data()
-                        .map(now -> old.damaged() ? now.damaged(old.database()) : now.with(old.end(), old.database())))
+                        .map(now -> old.damaged() ? now.damaged(old.database()) : now.with(old.end(), old.database()))
+                        .map(now -> now.withV2(old.v2())))
                 .map(view.facts()::with)
                 .orElse(view.facts());
         return new HostReading(

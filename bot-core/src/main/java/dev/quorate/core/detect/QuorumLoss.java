@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -91,7 +92,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     private static final String SEARCH_OR_RESTORE =
             "First check whether the data is only in another directory, for example because data-dir was changed."
-                    + " Search each host with `find / -path '*/member/snap/db' -not -path '/proc/*'`.\n"
+                    + " Search each host with `find / -path '*/member/snap' -not -path '/proc/*'`.\n"
                     + "If the data is in another directory, do not restore. Keep etcd stopped on that host, and correct"
                     + " its data-dir.\n"
                     + "Otherwise, restore";
@@ -366,8 +367,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                 + " on the hosts as a backup.",
                         source.restoreCommand(one))))
                 .orElseGet(() -> OwnBackup.adviseRestore(
-                        "I have no snapshot of this cluster. Do not delete anything. " + searchOrRestore
-                                + " one of your own backups.",
+                        seen.lacks(Capability.SNAPSHOTS)
+                                ? "Do not delete anything. " + searchOrRestore + " a backup."
+                                : "I have no snapshot of this cluster. Do not delete anything. " + searchOrRestore
+                                        + " one of your own backups.",
                         seen));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())

@@ -1,9 +1,13 @@
 package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AdvertisedClientUrls;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -11,6 +15,7 @@ import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.V2Store;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +29,73 @@ import java.util.stream.Collectors;
 /// - `servedBy`: the members that were seen to serve this history
 /// - `unconfirmed`: an earlier sighting whose evidence was gone when it was checked, while a member has been down
 ///   since
+/// - `v2`: the v2 store of that history
 public record HistoryMark(
-        Sighting sighting, long term, Set<MemberId> servedBy, KeyEvidence evidence, Optional<Sighting> unconfirmed) {
+        Sighting sighting,
+        long term,
+        Set<MemberId> servedBy,
+        KeyEvidence evidence,
+        Optional<Sighting> unconfirmed,
+        V2Store v2) {
     public HistoryMark {
         servedBy = Set.copyOf(servedBy);
     }
 
+    /// Whether there is anything in this history that could be lost.
+    public boolean hasData() {
+        return DataPresence.of(sighting.revision(), v2).hasData();
+    }
+
     public static HistoryMark of(Sighting sighting) {
-        return new HistoryMark(sighting, 0, Set.of(), KeyEvidence.NONE, Optional.empty());
+        return new HistoryMark(sighting, 0, Set.of(), KeyEvidence.NONE, Optional.empty(), V2Store.OFF);
+    }
+
+    /// Returns the v2 store that most of the serving members have reached, unless this mark knows more.
+    public V2Store renewV2(ClusterState seen, ClusterHealth.Clear health) {
+        var stores = MemberData.of(seen, health).stream()
+                .map(MemberData::v2)
+                .sorted(Comparator.comparingLong(V2Store::index).reversed())
+                .toList();
+        var middle = stores.isEmpty() ? v2 : stores.get(stores.size() / 2);
+        var isSwitchedOff = stores.stream().allMatch(V2Store.OFF::equals) && !stores.isEmpty();
+        return v2.hasKeys() && !isSwitchedOff && (middle.index() < v2.index() || !middle.hasKeys()) ? v2 : middle;
+    }
+
+    /// Returns the history of a member that has served with data, although the cluster lists it as never started.
+    /// That cluster was founded again under the old ids, whether or not the bot had seen the first one.
+    public static Optional<HistoryMark> ofForgottenMember(ClusterState seen, ClusterHealth.Clear health) {
+        var copies = new Copies(seen, health);
+        for (var host : copies.unique()) {
+            var data = seen.data(host).orElseThrow();
+            var wal = data.wal().orElseThrow();
+            var isForgotten = wal.cluster().equals(health.id())
+                    && health.member(wal.member())
+                            .filter(new AdvertisedClientUrls(seen)::isNeverStarted)
+                            .isPresent()
+                    && DataPresence.of(data).hasData()
+                    && data.end().filter(end -> end.term() > 1).isPresent();
+            if (isForgotten && data.times().isPresent()) {
+                var copy = Copy.of(data, seen.lineage()).orElseThrow();
+                var end = new Sighting(
+                        wal.cluster(),
+                        copy.extent().revision(),
+                        data.end().get().commit(),
+                        data.times().get().written());
+                var keys = data.database()
+                        .flatMap(DatabaseEnd::newest)
+                        .map(KeyEvidence::of)
+                        .orElse(KeyEvidence.NONE);
+                var v2 = copy.presence() == DataPresence.V2_KEYS
+                        ? new V2Store(
+                                copy.presence(),
+                                0,
+                                Optional.empty(),
+                                data.database().isEmpty())
+                        : V2Store.OFF;
+                return Optional.of(new HistoryMark(end, 0, Set.of(wal.member()), keys, Optional.empty(), v2));
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns how far most of the serving members go, so that one with damaged data does not set the mark.
@@ -61,12 +125,16 @@ public record HistoryMark(
                 && seen.answeringAs(health.leader()).isPresent()) {
             return Optional.of(HistoryBreak.Sign.LOWER_TERM);
         }
-        if (health.members().stream().anyMatch(member -> !member.started() && servedBy.contains(member.id()))) {
+        if (health.members().stream()
+                .filter(member -> servedBy.contains(member.id()))
+                .anyMatch(new AdvertisedClientUrls(seen)::isNeverStarted)) {
             return Optional.of(HistoryBreak.Sign.UNSTARTED_MEMBER);
         }
-        return hasShorterLog(MemberData.of(seen, health), health)
-                ? Optional.of(HistoryBreak.Sign.SHORTER_LOG)
-                : Optional.empty();
+        var members = MemberData.of(seen, health);
+        if (2 * members.stream().filter(member -> member.v2().contradicts(v2)).count() > members.size()) {
+            return Optional.of(HistoryBreak.Sign.OTHER_KEYS);
+        }
+        return hasShorterLog(members, health) ? Optional.of(HistoryBreak.Sign.SHORTER_LOG) : Optional.empty();
     }
 
     /// Returns a break that only the hosts show: members began again with empty disks, and lost their quorum before
@@ -84,9 +152,9 @@ public record HistoryMark(
                 .toList();
         return seen.addresses().stream()
                 .filter(host -> !younger.isEmpty() && !younger.contains(host))
-                .flatMap(host -> seen.database(host).stream())
-                .filter(stored -> stored.shared() == Shared.NO)
-                .map(stored -> Math.min(stored.revision(), sighting.revision()))
+                .flatMap(host -> seen.data(host).stream())
+                .filter(data -> data.shared() == Shared.NO)
+                .map(data -> Math.min(data.database().map(DatabaseEnd::revision).orElse(0L), sighting.revision()))
                 .min(Comparator.naturalOrder())
                 .map(firstLost -> toBreak(firstLost, younger, seen));
     }

@@ -1,12 +1,15 @@
 package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.V2Store;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,7 +43,27 @@ public record MarkText(String text) {
                 .forEach((revision, keys) ->
                         keys.stream().sorted().forEach(key -> lines.add(line("recent", revision, key))));
         new TreeMap<>(evidence.oldest().created()).forEach((key, created) -> lines.add(line("oldest", key, created)));
+        if (!mark.v2().equals(V2Store.OFF)) {
+            lines.addAll(format(mark.v2()));
+        }
         return new MarkText(String.join("", lines));
+    }
+
+    private static List<String> format(V2Store v2) {
+        var lines = new ArrayList<>(
+                List.of(line("v2", v2.presence(), v2.index(), v2.topLevel().isPresent(), v2.isOnlyStore())));
+        new TreeMap<>(v2.topLevel().orElse(Map.of()))
+                .forEach((created, name) -> lines.add(line("v2-key", created, name)));
+        return lines;
+    }
+
+    private V2Store toV2Store(List<String> head) {
+        var keys = all("v2-key").collect(Collectors.toMap(words -> number(words, 0), words -> number(words, 1)));
+        return new V2Store(
+                DataPresence.valueOf(head.getFirst()),
+                number(head, 1),
+                Boolean.parseBoolean(head.get(2)) ? Optional.of(keys) : Optional.empty(),
+                Boolean.parseBoolean(head.get(3)));
     }
 
     public static MarkText of(LostHistory lost, String after) {
@@ -93,7 +116,8 @@ public record MarkText(String text) {
                 number(only("term"), 0),
                 toMembers("member"),
                 toEvidence(),
-                all("unconfirmed").findFirst().map(MarkText::toSighting));
+                all("unconfirmed").findFirst().map(MarkText::toSighting),
+                all("v2").findFirst().map(this::toV2Store).orElse(V2Store.OFF));
     }
 
     private Set<MemberId> toMembers(String name) {

@@ -2,6 +2,7 @@ package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.V2Store;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +20,8 @@ public record RunEvidence(HistoryMark mark, long logTerm, String location, boole
     /// The evidence of a database or a snapshot, whose last change may be unknown.
     public static RunEvidence ofFile(Sighting end, Optional<StoredChange> last, long logTerm, String location) {
         var keys = last.map(KeyEvidence::of).orElse(KeyEvidence.NONE);
-        return new RunEvidence(new HistoryMark(end, 0, Set.of(), keys, Optional.empty()), logTerm, location);
+        return new RunEvidence(
+                new HistoryMark(end, 0, Set.of(), keys, Optional.empty(), V2Store.OFF), logTerm, location);
     }
 
     public RunEvidence missed(boolean isMissed) {
@@ -35,6 +37,8 @@ public record RunEvidence(HistoryMark mark, long logTerm, String location, boole
         var unconfirmed = isConfirmed ? mark.unconfirmed() : Optional.of(mark.sighting());
         var keys = later.evidence().keys().isEmpty() ? mark.evidence() : later.evidence();
         return new RunEvidence(
-                new HistoryMark(later.sighting(), later.term(), later.servedBy(), keys, unconfirmed), 0, location);
+                new HistoryMark(later.sighting(), later.term(), later.servedBy(), keys, unconfirmed, later.v2()),
+                0,
+                location);
     }
 }

@@ -175,7 +175,7 @@ public record BotQuestionHandler(
             case RoomDirectory.NotFound(var refusal) -> notifier.refuseInRoom(incoming, refusal);
             case RoomDirectory.Found(var queue) -> {
                 var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
-                var answer = new UpgradeInspector(queue.cluster().etcd())
+                var answer = new UpgradeInspector(queue.cluster())
                         .checkUpgrade(seen, to.get(), text -> notifier.answerAsker(incoming, text));
                 tellRoom(incoming, UpgradeCheckText.of(seen, to.get(), answer), List.of(seen.at()));
             }

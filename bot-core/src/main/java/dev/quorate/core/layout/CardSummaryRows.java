@@ -23,7 +23,8 @@ record CardSummaryRows(Card card) {
     private static final String DATA_LOSS_LABEL = "Data loss";
 
     private static final String RISK_LABEL = "Risk";
-    private static final Set<Remark.Kind> KINDS_OF_LOSS = Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS);
+    private static final Set<Remark.Kind> KINDS_OF_LOSS =
+            Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS, Remark.Kind.FROM_BACKUP);
     private static final Set<Remark.Kind> NEVER_IN_NOTES = Set.of(
             Remark.Kind.READY,
             Remark.Kind.PROVEN,

@@ -2,7 +2,6 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
@@ -120,9 +119,9 @@ record PlanRiskText(Plan plan) {
         return Optional.of(canRunProveKeptData() ? "The cluster keeps its data." : "No step gives up data.");
     }
 
-    /// The runner compares the keys that a quorum serves before and after the plan. That needs the revisions of etcd 3.
+    /// The runner compares the keys that a quorum serves before and after the plan. That needs revisions.
     private boolean canRunProveKeptData() {
-        return plan.generation() == Generation.V3
+        return !plan.hasV2Keys()
                 && !plan.fingerprint().isSplit()
                 && plan.start().quorum().holds()
                 && plan.forecast().last().holds();

@@ -1,6 +1,5 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.RunProgress;
 import java.util.Optional;
@@ -68,11 +67,9 @@ record ComparisonText(RunProgress run) {
         return run.checks().containsKey(step.getAsInt()) ? Outcome.NOT_MADE : Outcome.NOT_RECORDED;
     }
 
-    /// etcd 2 lists no key whose name begins with an underscore.
+    /// The v2 API lists no key whose name begins with an underscore.
     private String describeSameData() {
-        return run.plan().generation() == Generation.V2
-                ? "the same visible keys. Hidden keys were not compared."
-                : "the same data.";
+        return run.plan().hasV2Keys() ? "the same visible keys. Hidden keys were not compared." : "the same data.";
     }
 
     private boolean areAllUp() {

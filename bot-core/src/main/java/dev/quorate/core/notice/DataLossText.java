@@ -37,6 +37,9 @@ public record DataLossText(Plan plan) {
             return Optional.of(
                     writes + " and any v2 data " + verb + " lost." + revisions.collect(Collectors.joining()));
         }
+        if (plan.typedRemarks().has(Remark.Kind.FROM_BACKUP)) {
+            return Optional.of("All writes since the backup " + verb + " lost.");
+        }
         return plan.survivor()
                 .map(host -> describeRecoveryLoss(host.value(), verb))
                 .or(() -> describeSingleCopyLoss(verb))

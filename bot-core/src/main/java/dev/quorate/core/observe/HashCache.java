@@ -6,13 +6,11 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +22,9 @@ import java.util.stream.Collectors;
 final class HashCache {
     /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
     static final long MAX_DATABASE_BYTES = 64L << 20;
+
+    /// A member locks its v2 store while it lists the keys, and only the number of changes limits how many there are.
+    private static final long MAX_V2_INDEX = 100_000;
 
     private static final Duration CACHE_LIFETIME = Duration.ofMinutes(1);
 
@@ -45,21 +46,18 @@ final class HashCache {
         var members = MemberData.of(seen, health);
         // While the alarm is raised etcd takes no writes, so nobody waits for a hash.
         if (!health.isCorrupt()) {
-            if (health.isAll(Generation.V2)) {
-                return withoutHashes(seen, members, "the keys of etcd 2 are only read at the end of a plan");
-            }
             var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
             if (most > MAX_DATABASE_BYTES) {
                 var why =
                         "the database has " + Amounts.bytes(most) + " in use, and hashing that much would delay writes";
-                return withoutHashes(seen, members, why);
+                return seen.with(HashReader.forAll(members, new DataHash.Unable(why)));
             }
             var before = cachedHashes.get(seen.name());
             if (before != null && isCacheValid(before, members)) {
                 return seen.with(before.hashes());
             }
         }
-        var hashed = new HashReader(cluster, clock).addHashes(seen);
+        var hashed = new HashReader(cluster, clock).addHashes(seen, MAX_V2_INDEX);
         if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
             cachedHashes.put(seen.name(), new EqualHashes(hashed.hashes(), clock.elapsed()));
         }
@@ -73,11 +71,5 @@ final class HashCache {
 
     private static Set<MemberId> memberIds(List<MemberData> members) {
         return members.stream().map(one -> one.member().id()).collect(Collectors.toSet());
-    }
-
-    private static ClusterState withoutHashes(ClusterState seen, List<MemberData> members, String why) {
-        var none = new HashMap<MemberId, DataHash>();
-        members.forEach(one -> none.put(one.member().id(), new DataHash.Unable(why)));
-        return seen.with(none);
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
@@ -16,8 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     /// The read rate of a slow disk.
     private static final long DISK_BYTES_PER_SECOND = 16 * 1024 * 1024;
 
-    /// How often to ask a member that lags briefly, or members of etcd 2, which only hash their current state.
+    /// How often to ask a member that lags briefly.
     private static final int MAX_TRIES = 10;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
     private static final int COMPACTION_RETRIES = 3;
@@ -40,6 +41,40 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
 
     /// The same observation with the hashes, at the highest revision that any member had.
     ClusterState addHashes(ClusterState first) throws InterruptedException {
+        return addHashes(first, Long.MAX_VALUE);
+    }
+
+    /// Where the databases are equal, the hashes also cover the v2 keys. Those are not read if their store has had more
+    /// changes than `maxV2Index`.
+    ClusterState addHashes(ClusterState first, long maxV2Index) throws InterruptedException {
+        var seen = addDatabaseHashes(first);
+        var members = seen.health() instanceof ClusterHealth.Clear health
+                ? MemberData.of(seen, health)
+                : List.<MemberData>of();
+        var distinct = Set.copyOf(seen.hashes().values());
+        if (members.stream().noneMatch(one -> one.v2().mayHaveKeys())
+                || distinct.size() != 1
+                || !(distinct.iterator().next() instanceof DataHash.Hashed database)) {
+            return seen;
+        }
+        var hashes = new HashMap<>(
+                V2HashReader.highestIndex(members) > maxV2Index
+                        ? forAll(
+                                members,
+                                new DataHash.Unable("it may have many v2 keys, which I read only at the end of a plan"))
+                        : new V2HashReader(etcd).readHashes(members));
+        hashes.replaceAll((_, v2) -> v2 instanceof DataHash.Hashed(_, _, var hash)
+                ? new DataHash.Hashed(database.revision(), database.compactRevision(), database.hash() ^ hash)
+                : v2);
+        return seen.with(hashes);
+    }
+
+    static Map<MemberId, DataHash> forAll(List<MemberData> members, DataHash hash) {
+        return members.stream().collect(Collectors.toMap(one -> one.member().id(), _ -> hash));
+    }
+
+    /// Leaves out the v2 keys, as a snapshot does.
+    ClusterState addDatabaseHashes(ClusterState first) throws InterruptedException {
         var seen = new LaggingVoterReader(etcd).rereadLagging(first);
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return seen;
@@ -48,7 +83,21 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
                 .sorted(Comparator.comparing(
                         (MemberData one) -> one.member().id().equals(health.leader())))
                 .toList();
-        return members.size() < 2 ? seen : seen.with(readHashes(seen, members));
+        if (members.size() < 2) {
+            return seen;
+        }
+        if (health.has(Capability.HASH_KV)) {
+            return seen.with(readHashes(seen, members));
+        }
+        // Without a database, or with an empty one, there is nothing to ask for.
+        var isEmpty = members.stream()
+                .allMatch(one -> one.v2().isOnlyStore()
+                        || DataPresence.ofDatabase(one.later()).isEmpty());
+        return seen.with(forAll(
+                members,
+                isEmpty
+                        ? new DataHash.Hashed(health.revision(), 0, 0)
+                        : new DataHash.Unable("its etcd cannot hash its keys")));
     }
 
     private Map<MemberId, DataHash> readHashes(ClusterState seen, List<MemberData> members)
@@ -65,10 +114,6 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
         var hashes = readHashes(seen, members, _ -> furthest.revision());
         for (var tries = 0; tries < COMPACTION_RETRIES && wasCompacted(hashes); tries++) {
             hashes = hashInParallel(members, readRevision(members.getLast()).orElse(furthest.revision()));
-        }
-        for (var tries = 1; tries < MAX_TRIES && hashedRevisions(hashes).size() > 1; tries++) {
-            var newest = hashedRevisions(hashes).last();
-            hashes = readHashes(seen, members, _ -> newest);
         }
         return hashes;
     }
@@ -130,13 +175,5 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
             hash = etcd.readHash(one.endpoint(), revision, deadline);
         }
         return hash;
-    }
-
-    /// Members of etcd 2 hash what they have now, which may be more than was asked for.
-    private static SortedSet<Long> hashedRevisions(Map<MemberId, DataHash> hashes) {
-        return hashes.values().stream()
-                .filter(DataHash.Hashed.class::isInstance)
-                .map(hash -> ((DataHash.Hashed) hash).revision())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

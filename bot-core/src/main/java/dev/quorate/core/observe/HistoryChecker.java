@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.KeySpace;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 public record HistoryChecker(EtcdReader etcd, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final int MAX_SNAPSHOTS = 3;
+
+    /// One key proves too little, because a client of an emptied cluster creates it again at the same index.
+    private static final int MIN_V2_KEYS_AS_PROOF = 2;
 
     public sealed interface Outcome {}
 
@@ -71,7 +75,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         }
         var sighting = HistoryMark.sight(seen, health);
         var members = MemberData.of(seen, health);
-        if (isUndisturbed && !isSuspect && confirmsAtOnce(mark, sighting)) {
+        var v2 = mark.renewV2(seen, health);
+        if (isUndisturbed && !isSuspect && confirmsAtOnce(mark, sighting) && v2.equals(mark.v2())) {
             return new Continues(mark, true);
         }
         if (isUndisturbed && !isSuspect) {
@@ -80,7 +85,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
             if (answers.stream()
                     .anyMatch(answer ->
                             answer.shared() != Shared.NO && answer.next().isPresent())) {
-                return new Continues(advance(mark, sighting, health, answers, mark.unconfirmed()), true);
+                return new Continues(advance(mark, sighting, health, answers, mark.unconfirmed(), v2), true);
             }
         }
         var answers = ask(members, mark.evidence(), mark, sighting);
@@ -94,7 +99,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         var isConfirmed =
                 mark.evidence().keys().isEmpty() || agreeing.stream().anyMatch(one -> one.shared() == Shared.YES);
         var unconfirmed = isConfirmed ? mark.unconfirmed() : mark.unconfirmed().or(() -> Optional.of(mark.sighting()));
-        return new Continues(advance(mark, sighting, health, agreeing, unconfirmed), agreeing.size() == members.size());
+        return new Continues(
+                advance(mark, sighting, health, agreeing, unconfirmed, v2), agreeing.size() == members.size());
     }
 
     /// A cluster to which nobody writes is not asked anything.
@@ -104,15 +110,21 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
 
     /// Whether every serving member has the last writes of this mark.
     public boolean isServing(HistoryMark mark, ClusterState seen) throws InterruptedException {
-        return seen.health() instanceof ClusterHealth.Clear health
-                && mark.findContradiction(seen, health).isEmpty()
-                && BatchRunner.mapAllInParallel(
-                                seen.answered().stream()
-                                        .filter(view -> view.isServing())
-                                        .toList(),
-                                view -> etcd.readKeys(view.endpoint(), DEADLINE, mark.evidence()::compareWith))
-                        .stream()
-                        .allMatch(Optional.of(Shared.YES)::equals);
+        if (!(seen.health() instanceof ClusterHealth.Clear health)
+                || mark.findContradiction(seen, health).isPresent()) {
+            return false;
+        }
+        if (mark.v2().hasKeys() && mark.evidence().keys().isEmpty()) {
+            return MemberData.of(seen, health).stream()
+                    .allMatch(member -> member.v2().countKeysLeftOf(mark.v2()) >= MIN_V2_KEYS_AS_PROOF);
+        }
+        return BatchRunner.mapAllInParallel(
+                        seen.answered().stream()
+                                .filter(view -> view.isServing())
+                                .toList(),
+                        view -> etcd.readKeys(view.endpoint(), DEADLINE, mark.evidence()::compareWith))
+                .stream()
+                .allMatch(Optional.of(Shared.YES)::equals);
     }
 
     /// Describes a break that is certain.
@@ -149,9 +161,10 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 }
             }
         }
+        var v2 = blank.renewV2(seen, health);
         var next = agreeing.isEmpty()
-                ? new HistoryMark(found, health.term(), idsOf(members.stream()), KeyEvidence.NONE, Optional.empty())
-                : advance(blank, found, health, agreeing, Optional.empty());
+                ? new HistoryMark(found, health.term(), idsOf(members.stream()), KeyEvidence.NONE, Optional.empty(), v2)
+                : advance(blank, found, health, agreeing, Optional.empty(), v2);
         var holders = idsOf(answers.stream()
                 .filter(one -> !hasAll && one.shared() == Shared.YES)
                 .map(Answer::member));
@@ -165,9 +178,11 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     public LostHistory findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
             throws InterruptedException {
         var evidence = lost.mark().evidence();
-        if (!(seen.health() instanceof ClusterHealth.Clear health)
-                || lost.fork().lastShared() >= evidence.revision()) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return lost;
+        }
+        if (lost.fork().lastShared() >= evidence.revision()) {
+            return findHoldersOfV2Keys(lost, MemberData.of(seen, health));
         }
         var holders = new HashSet<>(lost.holders());
         for (var member : MemberData.of(seen, health)) {
@@ -179,6 +194,21 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                     case NO -> holders.remove(id);
                     case UNKNOWN -> {}
                 }
+            }
+        }
+        return lost.heldBy(holders);
+    }
+
+    /// A key counts only while another member shows that the cluster lacks it.
+    private static LostHistory findHoldersOfV2Keys(LostHistory lost, List<MemberData> members) {
+        var then = lost.mark().v2();
+        var isLacking = members.stream().anyMatch(member -> member.v2().contradicts(then));
+        var holders = new HashSet<>(lost.holders());
+        for (var member : members) {
+            if (member.v2().contradicts(then)) {
+                holders.remove(member.member().id());
+            } else if (isLacking && member.v2().countKeysLeftOf(then) > 0) {
+                holders.add(member.member().id());
             }
         }
         return lost.heldBy(holders);
@@ -233,7 +263,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
             Sighting now,
             ClusterHealth.Clear health,
             List<Answer> agreeing,
-            Optional<Sighting> unconfirmed) {
+            Optional<Sighting> unconfirmed,
+            V2Store v2) {
         var listed = health.members().stream().map(Member::id).toList();
         var servedBy = Stream.concat(
                         mark.servedBy().stream(), idsOf(agreeing.stream().map(Answer::member)).stream())
@@ -244,7 +275,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 Math.max(mark.term(), health.term()),
                 servedBy,
                 agreeing.getFirst().next().orElseThrow(),
-                health.downVoters().isEmpty() ? Optional.empty() : unconfirmed);
+                health.downVoters().isEmpty() ? Optional.empty() : unconfirmed,
+                v2);
     }
 
     private static Set<MemberId> idsOf(Stream<MemberData> members) {

@@ -49,7 +49,9 @@ record KeyComparer(EtcdReader etcd) {
 
     ClusterState addOwnKeys(ClusterState seen) throws InterruptedException {
         if (!(seen.health() instanceof ClusterHealth.Clear health
-                && DataComparison.of(seen, health) instanceof DataComparison.Different different)) {
+                        && DataComparison.of(seen, health) instanceof DataComparison.Different different)
+                // The database cannot show that the other side has all v2 keys.
+                || seen.hasV2Keys()) {
             return seen;
         }
         var sources = different.groups().stream()

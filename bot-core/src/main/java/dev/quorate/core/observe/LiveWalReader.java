@@ -68,7 +68,8 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
                 .filter(_ -> forElection || seen.health() instanceof ClusterHealth.Clear);
         var database =
                 second.get().database().map(stored -> hasGrown(first.get(), second.get()) ? stored.grown() : stored);
-        return StoredDataReader.updateData(seen, host, data -> data.with(end, database));
+        return StoredDataReader.updateData(
+                seen, host, data -> data.with(end, database).withV2(second.get().v2()));
     }
 
     private static boolean hasGrown(WalResult.Read first, WalResult.Read second) {

@@ -99,7 +99,7 @@ public final class Observer {
 
     /// Adds the voters' hashes, for scheduled snapshots, which have no access to the hosts.
     public ClusterState addHashes(EtcdReader etcd, ClusterState seen) throws InterruptedException {
-        return new HashReader(etcd, Optional.empty(), clock).addHashes(seen);
+        return new HashReader(etcd, Optional.empty(), clock).addDatabaseHashes(seen);
     }
 
     private static boolean seemsUnhealthy(ClusterState seen, boolean amongOthers) {

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,12 +30,36 @@ record RaftLogComparer(HostReader hosts) {
 
     /// Returns the data with what the logs say of it. Its `shared` is the answer about its newest key so far.
     DataDirectory compareWithVoters(DataDirectory data, ClusterState seen) {
+        return compareDatabase(data, seen).withV2(data.v2().map(writes -> writes.with(compareV2(writes, data, seen))));
+    }
+
+    /// The log is the only evidence of v2 writes. Their last one counts as shared unless the first one differs.
+    private Shared compareV2(V2Writes writes, DataDirectory data, ClusterState seen) {
+        var last = Shared.UNKNOWN;
+        for (var entry : writes.entries()) {
+            last = switch (seen.health()) {
+                case ClusterHealth.Clear health
+                when belongsTo(health.id(), data) ->
+                    findInVoterWals(entry, seen, health).orElse(Shared.UNKNOWN);
+                case ClusterHealth.NoQuorum _ when conflictsWithYoungerLog(data, entry, 0, seen) -> Shared.NO;
+                case ClusterHealth.Clear _, ClusterHealth.NoQuorum _, ClusterHealth.Blind _ -> Shared.UNKNOWN;
+            };
+            if (last == Shared.NO) {
+                break;
+            }
+        }
+        return last;
+    }
+
+    private DataDirectory compareDatabase(DataDirectory data, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.NoQuorum && !data.damaged()) {
             return data.with(
                     data.end(),
                     data.database()
-                            .map(stored ->
-                                    conflictsWithYoungerLog(data, stored, seen) ? stored.with(Shared.NO) : stored));
+                            .map(stored -> stored.lastWrite()
+                                    .filter(entry -> conflictsWithYoungerLog(data, entry, stored.revision(), seen))
+                                    .map(_ -> stored.with(Shared.NO))
+                                    .orElse(stored)));
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !belongsTo(health.id(), data)) {
             return data;
@@ -51,18 +76,16 @@ record RaftLogComparer(HostReader hosts) {
 
     /// Without a quorum there is no cluster to ask. A founder whose data is younger and goes as far may have begun
     /// again with an empty disk, and its revision would then pass for the newer one.
-    private boolean conflictsWithYoungerLog(DataDirectory data, DatabaseEnd stored, ClusterState seen) {
+    private boolean conflictsWithYoungerLog(DataDirectory data, LogEntry entry, long revision, ClusterState seen) {
         var born = data.times().flatMap(DataTimes::born).orElse(null);
-        var entry = stored.lastWrite().orElse(null);
         var id = data.wal().map(HostView.WalIdentity::cluster).orElse(null);
         return born != null
-                && entry != null
                 && id != null
                 && seen.addresses().stream()
                         .filter(host -> Lineage.isFoundedAfter(born, host, seen)
                                 && belongsTo(id, seen.data(host).orElseThrow()))
                         .filter(host -> Copy.on(host, seen)
-                                .filter(copy -> copy.extent().revision() >= stored.revision())
+                                .filter(copy -> copy.extent().revision() >= revision)
                                 .isPresent())
                         .limit(MAX_VOTERS_ASKED)
                         .anyMatch(host -> hosts.hasWalEntry(

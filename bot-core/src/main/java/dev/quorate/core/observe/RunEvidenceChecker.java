@@ -4,10 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.plan.Verdict;
@@ -30,7 +30,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         var now = HistoryMark.sight(seen, health);
         var outcome = new HistoryChecker(etcd, clock).check(HistoryMark.of(now), seen, false);
         if (!(outcome instanceof HistoryChecker.Continues(var mark, _))) {
-            return new HistoryMark(now, health.term(), Set.of(), KeyEvidence.NONE, Optional.empty());
+            return new HistoryMark(now, health.term(), Set.of(), KeyEvidence.NONE, Optional.empty(), V2Store.OFF);
         }
         if (!mark.evidence().keys().isEmpty()) {
             return mark;
@@ -39,7 +39,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
                 .flatMap(voter ->
                         etcd.readKeys(voter, DEADLINE, member -> mark.evidence().orFirstKeys(now.revision(), member)))
                 .orElse(mark.evidence());
-        return new HistoryMark(now, mark.term(), mark.servedBy(), keys, Optional.empty());
+        return new HistoryMark(now, mark.term(), mark.servedBy(), keys, Optional.empty(), mark.v2());
     }
 
     /// - `started`: the hosts on which the run has started etcd
@@ -86,10 +86,12 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         if (index > 0 && index < then.index()) {
             return Optional.of("the cluster is at Raft index " + index + ", and had reached " + then.index());
         }
-        return mark.findContradiction(seen, health)
-                .map(sign -> sign == HistoryBreak.Sign.OTHER_CLUSTER_ID
-                        ? "the cluster has the id " + health.id() + " instead of " + then.cluster()
-                        : "the cluster has another Raft log than it had");
+        return mark.findContradiction(seen, health).map(sign -> switch (sign) {
+            case OTHER_CLUSTER_ID -> "the cluster has the id " + health.id() + " instead of " + then.cluster();
+            case OTHER_KEYS -> "the cluster has other v2 keys than it had";
+            case LOWER_REVISION, LOWER_TERM, UNSTARTED_MEMBER, SHORTER_LOG ->
+                "the cluster has another Raft log than it had";
+        });
     }
 
     private Verdict compareKeys(HistoryMark mark, List<MemberData> members, Set<Address> started)

@@ -58,8 +58,9 @@ record StoppedWalReader(HostReader hosts) {
     private Optional<HostView> readWalIfRestarted(HostView view, HostView.DataDirectory data) {
         return view.supervisor().filter(found -> !found.stopped()).isPresent()
                         && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
-                                instanceof WalResult.Read(var end, var database)
-                ? Optional.of(withData(view, data.with(Optional.of(end), database)))
+                                instanceof WalResult.Read(var end, var database, var v2)
+                ? Optional.of(
+                        withData(view, data.with(Optional.of(end), database).withV2(v2)))
                 : Optional.empty();
     }
 
@@ -83,9 +84,10 @@ record StoppedWalReader(HostReader hosts) {
 
     private Optional<HostView> readStoppedWal(HostView view, HostView.DataDirectory data) {
         return switch (hosts.readWal(view.address(), data.path(), DEADLINE)) {
-            case WalResult.Read(var end, var database) ->
-                Optional.of(withData(view, data.with(Optional.of(end), database)));
-            case WalResult.Damaged(_, var database) -> Optional.of(withData(view, data.damaged(database)));
+            case WalResult.Read(var end, var database, var v2) ->
+                Optional.of(withData(view, data.with(Optional.of(end), database).withV2(v2)));
+            case WalResult.Damaged(_, var database, var v2) ->
+                Optional.of(withData(view, data.damaged(database).withV2(v2)));
             case WalResult.NotRead _ -> Optional.empty();
         };
     }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
@@ -72,14 +73,16 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         var lone = KeptCopies.pathsOn(host).stream().filter(path -> path.endsWith(KeptCopies.LONE));
         return lone.flatMap(path -> {
             var stored = cluster.hosts().readSetAsideDatabase(address, path, DATABASE_DEADLINE);
-            var safe = stored.filter(copy -> isRedundantCopy(copy, own, seen) || hasLastWriteOn(address, copy, seen));
+            // A database does not show v2 writes.
+            var safe = stored.filter(_ -> !seen.hasV2Keys())
+                    .filter(copy -> isRedundantCopy(copy, own, seen) || hasLastWriteOn(address, copy, seen));
             long revision = stored.map(DatabaseEnd::revision).orElse(0L);
             return safe.isPresent() ? Stream.empty() : Stream.of(new AsideCopy(address, path, revision, true));
         });
     }
 
     private boolean isRedundantCopy(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
-        return copy.revision() <= 1
+        return DataPresence.ofDatabase(copy.revision()).isEmpty()
                 || own.filter(used -> used.revision() == copy.revision()
                                 && used.newest().equals(copy.newest()))
                         .isPresent()

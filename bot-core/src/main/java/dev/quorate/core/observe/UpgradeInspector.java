@@ -1,23 +1,30 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeCheck;
 import dev.quorate.core.upgrade.UpgradeVerdict;
+import dev.quorate.core.upgrade.V2Use;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Determines whether an upgrade will work. If the members' databases matter, they are requested
 /// one at a time, because each member must read its whole database for that.
-public record UpgradeInspector(EtcdReader etcd) {
+public record UpgradeInspector(ClusterReader cluster) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     /// The transfer rate of a slow connection.
     private static final long BYTES_PER_SECOND = 4 << 20;
@@ -26,7 +33,8 @@ public record UpgradeInspector(EtcdReader etcd) {
     private static final long WAIT_NOTICE_BYTES = 512L << 20;
 
     /// - `waitNotice`: receives a sentence for the user if the answer will take a while
-    public UpgradeVerdict checkUpgrade(ClusterState seen, TargetRelease to, Consumer<String> waitNotice) {
+    public UpgradeVerdict checkUpgrade(ClusterState seen, TargetRelease to, Consumer<String> waitNotice)
+            throws InterruptedException {
         var read = UpgradeCheck.membersToRead(seen, to).stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .toList();
@@ -35,7 +43,32 @@ public record UpgradeInspector(EtcdReader etcd) {
             waitNotice.accept("I am reading the member lists from " + read.size() + " databases ("
                     + Amounts.bytes(bytes) + "). That may take minutes.");
         }
-        return new UpgradeCheck(seen, to, readStoredMembers(read)).judge();
+        var v2 = UpgradeCheck.dropsV2Store(seen, to) ? readV2Use(seen) : V2Use.UNREAD;
+        return new UpgradeCheck(seen, to, readStoredMembers(read), v2).judge();
+    }
+
+    /// Where the v2 API is off, only the members' files show keys that are left.
+    private V2Use readV2Use(ClusterState seen) throws InterruptedException {
+        var serving = seen.answered().stream()
+                .filter(view -> !view.status().v2().equals(V2Store.OFF))
+                .map(EndpointView::endpoint)
+                .toList();
+        var metrics = new HashMap<Address, Metrics>();
+        for (var endpoint : serving) {
+            cluster.etcd()
+                    .readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE)
+                    .latest()
+                    .ifPresent(sample -> metrics.put(endpoint.address(), sample));
+        }
+        var probes = seen.voterHosts().stream()
+                .filter(host -> serving.isEmpty() && seen.unit(host).isPresent())
+                .<Probe>flatMap(host -> seen.data(host).stream().map(data -> new Probe.WithoutV2(host, data.path())))
+                .toList();
+        var leftovers = new HashMap<Address, Probe.Result>();
+        new PreflightRunner(cluster.etcd(), cluster.hosts())
+                .probe(probes)
+                .forEach((probe, result) -> leftovers.put(probe.host(), result));
+        return new V2Use(metrics, leftovers);
     }
 
     static Duration readDeadline(EndpointView.Answered view) {
@@ -44,8 +77,8 @@ public record UpgradeInspector(EtcdReader etcd) {
 
     private Map<MemberId, StoredMembers> readStoredMembers(List<EndpointView.Answered> views) {
         var stored = new HashMap<MemberId, StoredMembers>();
-        views.forEach(view ->
-                stored.put(view.status().memberId(), etcd.readStoredMembers(view.endpoint(), readDeadline(view))));
+        views.forEach(view -> stored.put(
+                view.status().memberId(), cluster.etcd().readStoredMembers(view.endpoint(), readDeadline(view))));
         return stored;
     }
 }

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
@@ -206,9 +206,7 @@ public sealed interface DataCheck extends Check {
                 }
                 return switch (DataComparison.of(seen, health)) {
                     case DataComparison.Equal equal when !equal.isProven() -> Verdict.unchecked(equal.words());
-                    case DataComparison.Equal equal ->
-                        Verdict.holds(
-                                equal.words() + (health.isAll(Generation.V2) ? "; hidden keys were not compared" : ""));
+                    case DataComparison.Equal equal -> Verdict.holds(equal.words());
                     case DataComparison.Open(var why) -> Verdict.not(why);
                     case DataComparison.Different different ->
                         Verdict.never(different.words() + ". End this run with `abort`. "
@@ -319,9 +317,9 @@ public sealed interface DataCheck extends Check {
 
     /// Whether the host has no writes, or the cluster was seen to have its last one. A lower index proves neither.
     private static boolean hasOnlySharedWrites(ClusterState seen, Address host) {
-        return seen.database(host)
-                .map(stored -> stored.shared() == Shared.YES || stored.revision() <= 1)
-                .orElseGet(() -> seen.data(host).isPresent() && seen.wal(host).isEmpty());
+        return seen.data(host)
+                .filter(data -> data.wal().isEmpty() || DataPresence.of(data).isEmpty() || data.shared() == Shared.YES)
+                .isPresent();
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

@@ -144,6 +144,11 @@ public record Plan(
         return Version.parse(versions).map(Version::generation).orElse(Generation.V3);
     }
 
+    /// Whether the cluster has keys without revisions, some of which may be hidden.
+    public boolean hasV2Keys() {
+        return generation() == Generation.V2 || typedRemarks().has(Remark.Kind.V2_KEYS);
+    }
+
     /// Whether the plan restores a snapshot or a database into a new cluster. `clusterId` is then the new id.
     public boolean makesItAnew() {
         return steps.stream().anyMatch(step -> step.effects().explains().contains(new Effects.Fact.Identity()));

@@ -66,7 +66,11 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// The finding for which the bot advises this plan. It stands for the reason that the asker has left out.
         ADVISED("Suggested by Quorate: "),
         /// The name of the member on `host`. The card shows it beside that address.
-        MEMBER_NAME("");
+        MEMBER_NAME(""),
+        /// Clients of etcd 3 have written v2 keys, which the run can compare only in part.
+        V2_KEYS(""),
+        /// A recovery starts from a backup of etcd 2, whose new cluster id takes over from the present one.
+        FROM_BACKUP(WARNING_LABEL);
 
         private final String label;
 

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -35,7 +36,10 @@ public final class ClusterIdGuard {
                 seen.hosts().stream()
                         .filter(host -> !seen.holdsForeignRestore(host.address()))
                         .flatMap(host -> Lineage.logOn(host)
-                                .filter(id -> !isOwnId(seen, id))
+                                .filter(id -> !isOwnId(seen, id)
+                                        && new V2Backups(seen)
+                                                .findRestoredOn(host.address())
+                                                .isEmpty())
                                 .map(id -> refuseForeignWal(seen, host, id))
                                 .stream())
                         .findFirst();

@@ -123,7 +123,8 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 real.dbBytes(),
                 real.dbInUseBytes(),
                 real.learner(),
-                real.revision());
+                real.revision(),
+                real.v2());
         return new EndpointView.Answered(view.endpoint(), view.evidence(), status, view.reading());
     }
 

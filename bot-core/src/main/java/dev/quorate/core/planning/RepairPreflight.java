@@ -1,9 +1,9 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -143,7 +143,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         health.healthyVoters()
                 .forEach(
                         one -> all.add(new Scenario(Repair.RECOVER, Optional.of(one), failures.withOnlySurvivor(one))));
-        if (!health.isAll(Generation.V2)) {
+        if (health.has(Capability.SNAPSHOTS)) {
             all.add(new Scenario(Repair.RESTORE, Optional.empty(), failures.withAllDataLost()));
         }
         return all;

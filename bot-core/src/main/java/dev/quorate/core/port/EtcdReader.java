@@ -37,9 +37,12 @@ public interface EtcdReader {
     default void onDisconnect(Runnable listener) {}
 
     /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries
-    /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk. An etcd 2 member hashes its
-    /// current data.
+    /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk.
     DataHash readHash(Url endpoint, long revision, Duration deadline);
+
+    /// Returns the hash of this member's visible v2 keys that were last written up to an index, and as its revision
+    /// the index that the store has reached. It changes nothing.
+    DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline);
 
     /// Runs a reading of this member's keys over one connection. Changes nothing, never throws because of the
     /// endpoint, and returns within the deadline. Empty if the member has not answered all of it.

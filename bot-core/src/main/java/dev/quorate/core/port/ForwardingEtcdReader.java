@@ -38,6 +38,11 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
+    default DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return etcd().readV2Hash(endpoint, upToIndex, deadline);
+    }
+
+    @Override
     default DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return etcd().readHash(endpoint, revision, deadline);
     }

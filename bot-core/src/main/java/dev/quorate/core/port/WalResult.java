@@ -2,11 +2,16 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.V2Writes;
 import java.util.Optional;
 
 /// The result of reading a stopped member's raft log and the quickly readable part of its database.
 public sealed interface WalResult {
-    record Read(LogEnd end, Optional<DatabaseEnd> database) implements WalResult {
+    record Read(LogEnd end, Optional<DatabaseEnd> database, Optional<V2Writes> v2) implements WalResult {
+        public Read(LogEnd end, Optional<DatabaseEnd> database) {
+            this(end, database, Optional.empty());
+        }
+
         public Read(LogEnd end) {
             this(end, Optional.empty());
         }
@@ -16,5 +21,9 @@ public sealed interface WalResult {
     record NotRead(String why) implements WalResult {}
 
     /// The log was read, but etcd would not start from it. `why` says so and what to do. The database may be intact.
-    record Damaged(String why, Optional<DatabaseEnd> database) implements WalResult {}
+    record Damaged(String why, Optional<DatabaseEnd> database, Optional<V2Writes> v2) implements WalResult {
+        public Damaged(String why, Optional<DatabaseEnd> database) {
+            this(why, database, Optional.empty());
+        }
+    }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
@@ -83,6 +84,11 @@ public record SettingQuestion(SettingRequest request) implements Question {
         var flag = request.flag();
         if (FlagKind.of(flag).isEmpty()) {
             return askForName();
+        }
+        if (flag.matches(SettingRisks.QUOTA + "|auto-compaction-.*") && seen.lacks(Capability.QUOTA)) {
+            return Report.of(List.of(
+                    Row.headline("etcd 2 has no setting " + flag + "."),
+                    Row.text("It keeps its keys in memory, without a quota and without a history to compact.")));
         }
         var learners = seen.lastMemberList().stream().filter(Member::learner).map(Member::address);
         var hosts = Stream.concat(seen.voterHosts().stream(), learners)

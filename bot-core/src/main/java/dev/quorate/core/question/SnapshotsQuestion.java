@@ -1,10 +1,13 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -45,6 +48,28 @@ record SnapshotsQuestion() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        return seen.lacks(Capability.SNAPSHOTS) ? listV2Backups(seen) : listCatalog(seen);
+    }
+
+    private static Report listV2Backups(ClusterState seen) {
+        var backups = new V2Backups(seen).listOwn();
+        var rows = new ArrayList<Row>();
+        rows.add(Row.headline(
+                backups.isEmpty()
+                        ? "I see no backup of " + seen.name() + " on its hosts."
+                        : "My newest backup of " + seen.name() + " is "
+                                + Snapshot.since(backups.getFirst().at(), seen.at()) + " old."));
+        backups.stream()
+                .limit(MAX_LISTED)
+                .forEach(one -> rows.add(Row.text(one.words() + ", from " + Utc.day(one.at()))));
+        rows.add(Row.text("etcd 2 has no snapshots, so I run `etcdctl backup` on a member's host. Such a backup is lost"
+                + " with that disk, unless you copy it to another machine."));
+        return seen.health() instanceof ClusterHealth.Clear
+                ? Reports.endWithCommand(rows, "To take one now:", "save snapshot")
+                : Reports.endWithCommand(rows, "To see what brings the cluster back:", "diagnose");
+    }
+
+    private static Report listCatalog(ClusterState seen) {
         var catalog = seen.catalog();
         var all = catalog.all();
         var newest = all.stream().filter(one -> !one.isReplayed()).findFirst();
@@ -52,6 +77,10 @@ record SnapshotsQuestion() implements Question {
         rows.add(Row.headline(
                 newest.map(one -> "My newest snapshot of " + seen.name() + " is " + one.describeAge(seen.at()) + ".")
                         .orElse("I have no snapshot of " + seen.name() + ".")));
+        new V2Backups(seen)
+                .adviseBackup()
+                .ifPresent(how ->
+                        rows.add(Row.text("Clients have written v2 keys, and no snapshot contains those. " + how)));
         var log = seen.schedule().changeLog();
         if (log.isOn() || !log.spans().isEmpty()) {
             rows.add(Row.text(String.join(" ", log.describeSpans()) + " " + log.describeProof(seen.at())));

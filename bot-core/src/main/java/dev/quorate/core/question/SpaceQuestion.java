@@ -2,9 +2,9 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.detect.data.CompactionAdvice;
@@ -67,7 +67,7 @@ record SpaceQuestion() implements Question {
     }
 
     private static String explainNoSnapshot(ClusterState seen, ClusterHealth.Clear health) {
-        if (health.isAll(Generation.V2)) {
+        if (!health.has(Capability.QUOTA)) {
             return "etcd 2 has no database file";
         }
         if (!BlockedMember.endpoints(seen).isEmpty()) {

@@ -70,7 +70,7 @@ record PastRun(
     enum Kind {
         ORDINARY,
         RECOVERY,
-        /// A recovery that keeps one side of a split, whose id may not be on record.
+        /// A recovery that keeps one side of a split or starts from a backup, whose id may not be on record.
         SPLIT_RECOVERY,
         RESTORE,
         /// `accept data loss`. Its id, too, may not be on record.
@@ -289,7 +289,7 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
-        if (!plan.hostsBySplitSide().isEmpty()) {
+        if (!plan.hostsBySplitSide().isEmpty() || plan.typedRemarks().has(Remark.Kind.FROM_BACKUP)) {
             return Kind.SPLIT_RECOVERY;
         }
         return (plan.ask().runbook().startsWith("recover-") && !plan.onlyPrepares()) ? Kind.RECOVERY : Kind.ORDINARY;

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.LostHistory;
@@ -153,17 +154,24 @@ public final class RevisionTracker {
                 : dropped.isPresent()
                         ? checker.noteBreak(dropped.get(), HistoryBreak.Sign.LOWER_REVISION, seen)
                         : checker.check(mark, seen, isUndisturbed);
+        if (result instanceof HistoryChecker.Continues
+                && memory.epoch().lastBreak().isEmpty()
+                && seen.health() instanceof ClusterHealth.Clear health) {
+            var forgotten = HistoryMark.ofForgottenMember(seen, health);
+            if (forgotten.isPresent()) {
+                result = checker.noteBreak(forgotten.get(), HistoryBreak.Sign.UNSTARTED_MEMBER, seen);
+            }
+        }
         var open = memory.lost().orElse(null);
         var broke = result instanceof HistoryChecker.Broke(var lost, _)
                 ? Optional.of(lost)
                 : Optional.<LostHistory>empty();
         if (open == null) {
             // A cluster that was never written to had nothing to lose.
-            return new Checked(
-                    result, broke.filter(lost -> lost.mark().sighting().revision() > 1));
+            return new Checked(result, broke.filter(lost -> lost.mark().hasData()));
         }
         // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
-        var wasUnused = mark == null || mark.sighting().revision() <= 1;
+        var wasUnused = mark == null || !mark.hasData();
         if ((wasUnused || broke.isPresent())
                 && !(result instanceof HistoryChecker.Undecided)
                 && checker.isServing(open.mark(), seen)) {
@@ -182,7 +190,8 @@ public final class RevisionTracker {
                         && last.cluster().equals(mark.sighting().cluster())
                         && !last.at().isBefore(mark.sighting().at())
                         && last.revision() > health.revision())
-                .map(last -> new HistoryMark(last, mark.term(), mark.servedBy(), mark.evidence(), Optional.empty()));
+                .map(last -> new HistoryMark(
+                        last, mark.term(), mark.servedBy(), mark.evidence(), Optional.empty(), mark.v2()));
     }
 
     private synchronized boolean storeIfUnchanged(Checked checked, Memory memory, Inventory cluster) {
@@ -262,7 +271,8 @@ public final class RevisionTracker {
     }
 
     private ClusterState addPast(ClusterState seen, Memory memory, boolean isChecked) {
-        var before = memory.lost().map(LostHistory::mark).or(memory::mark).map(HistoryMark::sighting);
+        var earlier = memory.lost().map(LostHistory::mark).or(memory::mark);
+        var before = earlier.map(HistoryMark::sighting);
         var lineage = before.map(memory.lineage()::with).orElse(memory.lineage());
         var withHighest = revisions.highest(seen.name()).map(lineage::with).orElse(lineage);
         var continuity = memory.mark()
@@ -273,7 +283,11 @@ public final class RevisionTracker {
         var oldestKeys =
                 memory.mark().map(mark -> mark.evidence().oldest().created()).orElse(Map.of());
         return seen.with(before)
-                .with(withHighest.withFoundersIn(seen).with(continuity).withOldestKeys(oldestKeys));
+                .with(withHighest
+                        .withFoundersIn(seen)
+                        .with(continuity)
+                        .withOldestKeys(oldestKeys)
+                        .with(earlier.map(HistoryMark::v2).orElse(V2Store.OFF)));
     }
 
     private static Continuity continuityOf(Memory memory, boolean isChecked) {

@@ -91,6 +91,12 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
+    public synchronized DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        advanceSimulation();
+        return etcd.hashV2(endpoint, upToIndex, deadline);
+    }
+
+    @Override
     public synchronized DataHash readHash(Url endpoint, long revision, Duration deadline) {
         advanceSimulation();
         return etcd.hash(endpoint, revision, deadline);

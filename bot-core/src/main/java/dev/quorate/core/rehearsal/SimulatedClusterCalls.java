@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
@@ -40,6 +41,9 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
     }
 
     CallOutcome moveLeader(MemberId to) {
+        if (!via.host.runningVersion.has(Capability.MOVE_LEADER)) {
+            return new CallOutcome.Refused("etcd " + via.host.runningVersion + " is too old for this call.");
+        }
         if (!via.isLeader()) {
             return new CallOutcome.Refused(via.data.member + " is not the leader; only the leader moves its lead.");
         }

@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
@@ -10,6 +11,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
@@ -57,8 +59,27 @@ final class SimulatedEtcdApi {
                 endpoint, evidence(endpoint, RESPONSE_TIME), status(member.get()), readLinearizable(member.get()));
     }
 
-    /// Members of etcd 2 hash what they have now, as the real ones do.
     DataHash hash(Url endpoint, long revision, Duration deadline) {
+        if (!world.version.has(Capability.HASH_KV)) {
+            return new DataHash.Unable("its etcd cannot hash its keys");
+        }
+        return world.memberAt(endpoint)
+                        .filter(member -> member.host.hasV2Clients())
+                        .isPresent()
+                ? new DataHash.Hashed(1, 0, 0)
+                : hashChanges(endpoint, revision, deadline);
+    }
+
+    DataHash hashV2(Url endpoint, long upToIndex, Duration deadline) {
+        long index =
+                world.memberAt(endpoint).map(member -> member.data.revision).orElse(0L);
+        var read = hashChanges(endpoint, Math.min(index, upToIndex), deadline);
+        return read instanceof DataHash.Hashed(_, _, var hash)
+                ? new DataHash.Hashed(index, 0, hash << 1)
+                : read;
+    }
+
+    private DataHash hashChanges(Url endpoint, long revision, Duration deadline) {
         var member = world.memberAt(endpoint);
         if (member.isEmpty()) {
             return new DataHash.Failed("connection refused");
@@ -70,20 +91,18 @@ final class SimulatedEtcdApi {
         if (revision > data.revision) {
             return new DataHash.Behind();
         }
-        var hashed = world.version.generation() == Generation.V2 ? data.revision : revision;
         var corrupt =
                 world.findHost(endpoint.address()).filter(host -> host.corrupt).isPresent();
-        var hash = hashed ^ ((long) data.newestChange.atRevision(hashed).graftedOn << 16);
-        return new DataHash.Hashed(hashed, 0, corrupt ? (hash ^ endpoint.host().hashCode()) & CRC_MASK : hash);
+        var hash = revision ^ ((long) data.newestChange.atRevision(revision).graftedOn << 16);
+        return new DataHash.Hashed(
+                revision, 0, corrupt ? (hash ^ endpoint.host().hashCode()) & CRC_MASK : hash);
     }
 
     <T> Optional<T> readKeys(Url endpoint, Function<KeySpace, T> reading) {
         return world.memberAt(endpoint)
                 .filter(member -> member.leader.isPresent() && !databases.isBlocked(endpoint.address()))
-                .map(member -> reading.apply(
-                        world.version.generation() == Generation.V2
-                                ? KeySpace.NONE
-                                : new SimulatedKeySpace(member.data)));
+                .map(member ->
+                        reading.apply(member.host.hasV2Clients() ? KeySpace.NONE : new SimulatedKeySpace(member.data)));
     }
 
     Optional<StoredChange> readLastChange(Snapshot snapshot) {
@@ -131,7 +150,11 @@ final class SimulatedEtcdApi {
         }
         var calls = new SimulatedClusterCalls(world, via, deadline);
         return switch (call) {
-            case EtcdCall.Save(var file) -> keep(file, via.data, databases.fileBytes(via.host.address));
+            case EtcdCall.Save(var file) ->
+                keep(
+                        file,
+                        via.host.enablesV2 ? via.data.withoutKeys() : via.data,
+                        databases.fileBytes(via.host.address));
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);
             case EtcdCall.Remove(var member) -> calls.removeMember(member);
             case EtcdCall.Add(var url, var learner) -> calls.addMember(url, learner);
@@ -183,7 +206,15 @@ final class SimulatedEtcdApi {
                 databases.fileBytes(member.host.address),
                 databases.usedBytes(),
                 member.isLearner(),
-                data.revision);
+                revisionOf(member),
+                member.host.hasV2Clients()
+                        ? data.readV2Store(!member.host.runningVersion.has(Capability.SNAPSHOTS))
+                        : V2Store.OFF);
+    }
+
+    /// etcd 2 reports the index of its v2 store instead.
+    private static long revisionOf(SimulatedMember member) {
+        return member.host.enablesV2 ? 1 : member.data.revision;
     }
 
     private static EndpointView.Reading readLinearizable(SimulatedMember member) {
@@ -192,7 +223,7 @@ final class SimulatedEtcdApi {
             return new EndpointView.NotCurrent("it is a learner");
         }
         return member.leader.isPresent()
-                ? new EndpointView.Current(data.revision, data.members, data.alarms)
+                ? new EndpointView.Current(revisionOf(member), data.members, data.alarms)
                 : new EndpointView.NotCurrent("it cannot read from a quorum", data.members);
     }
 }

@@ -1,9 +1,10 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Symptoms;
@@ -48,6 +49,7 @@ class SimulatedHost {
     /// What the next start runs, and what the last one did.
     Version installedVersion;
     Version runningVersion;
+    boolean enablesV2;
 
     final SimulatedInstallation installation;
     final Address address;
@@ -297,9 +299,20 @@ class SimulatedHost {
                 .filter(_ -> directory.equals(installation.dataDirectory()))
                 .<WalResult>map(own -> new WalResult.Read(
                         own.logEnd(),
-                        Optional.of(own.readDatabase().withSize(databaseBytes))
-                                .filter(_ -> runningVersion.generation() == Generation.V3)))
+                        readDatabase(own).map(stored -> stored.withSize(databaseBytes)),
+                        Optional.of(own.readV2Writes()).filter(_ -> hasV2Clients())))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
+    }
+
+    Optional<DatabaseEnd> readDatabase(SimulatedMemberData own) {
+        return runningVersion.has(Capability.SNAPSHOTS)
+                ? Optional.of((enablesV2 ? own.withoutKeys() : own).readDatabase())
+                : Optional.empty();
+    }
+
+    /// Whether all writes go through the v2 API, and leave the database of etcd 3 empty.
+    boolean hasV2Clients() {
+        return enablesV2 || !runningVersion.has(Capability.SNAPSHOTS);
     }
 
     Optional<SimulatedMemberData> visibleData() {

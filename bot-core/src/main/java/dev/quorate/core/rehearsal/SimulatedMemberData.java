@@ -2,6 +2,7 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Genesis;
@@ -14,6 +15,8 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.cluster.Version;
 import java.time.Instant;
 import java.util.Arrays;
@@ -207,6 +210,36 @@ final class SimulatedMemberData {
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
         return StoredMembership.correctRoles(
                 new StoredMembership.ConfState(memberIds(Member::voter), memberIds(Member::learner)), file);
+    }
+
+    /// Shows the changes as v2 writes, of which the first ones have created the directories at the top level.
+    V2Store readV2Store(boolean isOnlyStore) {
+        var topLevel = newestChange
+                .atRevision(REVISIONS_ON_FIRST_PAGE)
+                .history()
+                .filter(change -> change.revision > 1)
+                .collect(Collectors.toMap(change -> change.revision, change -> (long) change.changeNumber()));
+        return new V2Store(
+                topLevel.isEmpty() ? DataPresence.NONE : DataPresence.V2_KEYS,
+                revision,
+                Optional.of(topLevel),
+                isOnlyStore);
+    }
+
+    V2Writes readV2Writes() {
+        var entries = Stream.of(newestChange.atRevision(2), newestChange)
+                .filter(change -> change.revision > 1)
+                .map(change -> change.entry)
+                .toList();
+        return new V2Writes(entries.isEmpty() ? DataPresence.NONE : DataPresence.V2_KEYS, entries, Shared.UNKNOWN);
+    }
+
+    /// Returns what the database holds if all changes are v2 writes.
+    SimulatedMemberData withoutKeys() {
+        var copy = copy(createdAt);
+        copy.newestChange = SimulatedRevision.NONE;
+        copy.revision = 1;
+        return copy;
     }
 
     private List<StoredChange> readOldestChanges() {

@@ -121,7 +121,7 @@ final class SimulatedSshHosts {
     }
 
     Optional<DatabaseEnd> readSetAside(Address address, String directory) {
-        return findReachable(address).flatMap(host -> host.dataIn(directory)).map(SimulatedMemberData::readDatabase);
+        return findReachable(address).flatMap(host -> host.dataIn(directory).flatMap(host::readDatabase));
     }
 
     /// An unreachable host sends no lines.

@@ -3,6 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.Action;
@@ -238,11 +239,11 @@ final class RebootHandler {
     }
 
     private static boolean mayHoldKeys(HostView.DataDirectory data) {
+        var presence = DataPresence.of(data);
         return data.wal().isPresent()
-                && data.database()
-                        .map(stored -> stored.revision() > 1)
-                        .or(() -> data.end().map(end -> end.term() > 1))
-                        .orElse(true);
+                && (presence == DataPresence.UNKNOWN
+                        ? data.end().map(end -> end.term() > 1).orElse(true)
+                        : presence.hasData());
     }
 
     private static Optional<String> failureReason(Verdict verdict) {

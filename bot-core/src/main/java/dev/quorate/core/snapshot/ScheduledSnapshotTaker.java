@@ -1,7 +1,7 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
@@ -42,7 +42,7 @@ final class ScheduledSnapshotTaker {
         var check = new SnapshotSourceChooser(ports, clock, cancel);
         var lineage = index.lineage();
         var seen = check.observe(lineage);
-        if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
+        if (seen.answered().stream().anyMatch(view -> !view.status().version().has(Capability.SNAPSHOTS))) {
             throw new IOException("etcd 2 has no snapshots");
         }
         var bytes = seen.answered().stream()

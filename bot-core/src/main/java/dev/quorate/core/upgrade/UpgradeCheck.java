@@ -3,6 +3,7 @@ package dev.quorate.core.upgrade;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
@@ -21,11 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks whether this cluster will survive an upgrade.
 ///
 /// - `stored`: the member list in each member's database, for the databases that were read
-public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, StoredMembers> stored) {
+public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, StoredMembers> stored, V2Use v2) {
     private static final String REFUSAL_PREFIX = "I cannot say whether the upgrade to etcd ";
 
     public UpgradeCheck {
@@ -62,9 +64,33 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                         "`health` says how to get it back. Then ask again.");
             case ClusterHealth.Clear now ->
                 findRefusal(now, to)
+                        .map(this::addV2Steps)
                         .<UpgradeVerdict>map(UpgradeVerdict.Refused::new)
                         .orElseGet(() -> judge(now));
         };
+    }
+
+    /// Moving off the v2 API takes longer than the upgrades on the way, so a team must hear of it first.
+    private Refusal addV2Steps(Refusal refusal) {
+        var steps = listV2Steps();
+        return steps.isEmpty()
+                ? refusal
+                : new Refusal(
+                        refusal.code(),
+                        refusal.what(),
+                        refusal.why(),
+                        String.join(" ", steps) + " " + refusal.instead());
+    }
+
+    private List<String> listV2Steps() {
+        return dropsV2Store(seen, to) ? v2.requiredSteps(seen) : List.of();
+    }
+
+    /// Whether this is an upgrade of etcd 3 to a release without the v2 store.
+    public static boolean dropsV2Store(ClusterState seen, TargetRelease to) {
+        return !new Version(to.major(), to.minor(), 0).has(Capability.V2_STORE)
+                && !seen.lacks(Capability.V2_STORE)
+                && !seen.lacks(Capability.SNAPSHOTS);
     }
 
     private UpgradeVerdict judge(ClusterHealth.Clear now) {
@@ -76,6 +102,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         steps.addAll(stepsForDownMembers(now));
         steps.addAll(stepsForAlarms(now));
         steps.addAll(stepsForLearners(now));
+        steps.addAll(listV2Steps());
         steps.addAll(flags.requiredSteps());
         var tooOld = findTooOld(now);
         steps.addAll(stepsForOldPatches(now, tooOld));
@@ -84,7 +111,9 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
             steps.add("Ask `check upgrade " + to + "` again.");
         }
         steps.addAll(warnOfTargetBugs());
-        return steps.isEmpty() ? readyVerdict(now, flags) : new UpgradeVerdict.NotYet(steps, flags.describeUnchecked());
+        var unchecked = Stream.concat(flags.describeUnchecked().stream(), v2.describeUnchecked().stream())
+                .toList();
+        return steps.isEmpty() ? readyVerdict(now, unchecked) : new UpgradeVerdict.NotYet(steps, unchecked);
     }
 
     private static Optional<Refusal> findRefusal(ClusterHealth.Clear now, TargetRelease to) {
@@ -228,13 +257,13 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 .toList();
     }
 
-    private UpgradeVerdict readyVerdict(ClusterHealth.Clear now, RemovedFlagCheck flags) {
+    private UpgradeVerdict readyVerdict(ClusterHealth.Clear now, List<String> unchecked) {
         return new UpgradeVerdict.Ready(
                 Amounts.count(now.members().size(), "member runs ", "members run ") + listVersions(now)
                         + ", all healthy, no alarm, no learner"
                         + (stored.isEmpty() ? "" : ", and their databases list the same members"),
                 listNextSteps(now),
-                flags.describeUnchecked());
+                unchecked);
     }
 
     private List<String> listNextSteps(ClusterHealth.Clear now) {

@@ -124,6 +124,11 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
         return values;
     }
 
+    /// Makes all writes, past and future, those of the v2 API of etcd 3.
+    public synchronized void useV2Api() {
+        world.hosts.forEach(host -> host.enablesV2 = true);
+    }
+
     /// etcd dies and stays dead; its data is intact.
     public void kill(int number) {
         inject(Fault.KILL, number);
@@ -285,6 +290,36 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
         majority.stream().map(world::host).filter(SimulatedHost::isAboutToStart).forEach(world::start);
         world.raft.electAndReplicate();
         world.runUntilStable();
+    }
+
+    /// All hosts lose power, and these come back with empty disks. They found the cluster again under its old ids,
+    /// and the others stay down. As in etcd, the list has those by name, and only lacks their client URLs.
+    public synchronized void foundAgainOn(List<Integer> emptied) {
+        var old = first.copy(clock.now());
+        world.hosts.forEach(Fault.KILL::inject);
+        old.members.forEach(one -> old.putMember(new Member(one.id(), one.name(), one.peerUrls(), List.of(), false)));
+        old.newestChange = SimulatedRevision.NONE;
+        old.revision = 1;
+        // Their election leads to the term that the first cluster had, so Raft cannot tell the two logs apart.
+        old.term = first.term - 1;
+        old.index = old.members.size();
+        for (var number : emptied) {
+            world.host(number).data = Optional.of(world.newFollowerData(world.host(number), old));
+            Fault.REVIVE.inject(world.host(number));
+        }
+        world.runUntilStable();
+    }
+
+    /// The numbers of all changes that the data on this host has.
+    public synchronized List<Integer> writesOn(int number) {
+        return world.host(number)
+                .data
+                .orElseThrow()
+                .newestChange
+                .history()
+                .filter(change -> change.revision > 1)
+                .map(SimulatedRevision::changeNumber)
+                .toList();
     }
 
     /// The least failure tolerance that the voters ever had.

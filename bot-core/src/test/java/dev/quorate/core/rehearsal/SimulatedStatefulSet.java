@@ -223,7 +223,7 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
         }
         var replica = set.find(host).orElseThrow();
         var result = reading.get();
-        if (result instanceof WalResult.Read(var end, var database)) {
+        if (result instanceof WalResult.Read(var end, var database, _)) {
             var data = replica.host.data.orElseThrow();
             var readable = database.filter(_ -> !replica.damagedDatabases.contains(data));
             return replica.damagedLogs.contains(data)

@@ -7,12 +7,15 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.UpgradeCheckText;
+import dev.quorate.core.plan.Probe;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,7 +57,7 @@ final class UpgradeCheckTest {
     private String answer(Scene scene, String to) {
         var release = TargetRelease.parse(to).orElseThrow();
         var state = scene.state();
-        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored).judge());
+        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored, V2Use.UNREAD).judge());
     }
 
     @Test
@@ -66,6 +69,39 @@ final class UpgradeCheckTest {
               If a member ever ran with `--enable-v2`, upgrade with `restart members`, which checks each write-ahead log first. If you upgrade by hand, first run `etcdutl check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6 panic.
               Install the newest 3.6 (3.6.17 or later has none of the bugs that I know of) on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.\
             """);
+    }
+
+    private String answer(V2Use use) {
+        databases(3);
+        var release = TargetRelease.parse("3.6").orElseThrow();
+        var state = running("3.5.36", "3.5.36", "3.5.36").state();
+        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored, use).judge());
+    }
+
+    private static V2Use withMetrics(String lines) {
+        var sample = Metrics.parse(Instant.EPOCH, "etcd_server_proposals_committed_total 9\n" + lines)
+                .orElseThrow();
+        return new V2Use(Map.of(new Address("10.0.1.1"), sample), Map.of());
+    }
+
+    @Test
+    void writers_and_watchers_of_the_v2_api_are_found() {
+        var use = withMetrics("etcd_http_received_total{method=\"PUT\"} 120\netcd_debugging_store_watchers 2");
+        assertThat(answer(use)).contains("Switch all clients to the v3 API", "120 v2 writes", "2 v2 watchers");
+    }
+
+    @Test
+    void reads_may_be_those_of_the_bot_and_are_named_as_unseen() {
+        var use = withMetrics("etcd_http_received_total{method=\"GET\"} 120\netcd_debugging_store_watchers 0");
+        assertThat(answer(use)).startsWith("prod-eu is ready").contains("I cannot see clients that only read");
+    }
+
+    @Test
+    void v2_keys_that_are_left_behind_a_closed_api_are_found() {
+        var use = new V2Use(Map.of(), Map.of(new Address("10.0.1.2"), new Probe.Result.Unmet("it holds keys")));
+        assertThat(answer(use))
+                .contains("Clear the v2 store on 10.0.1.2: it holds keys.")
+                .doesNotContain("is ready for");
     }
 
     @Test

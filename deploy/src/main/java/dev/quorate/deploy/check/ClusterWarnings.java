@@ -3,6 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.host.ClockSkewDetector;
@@ -22,6 +23,9 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
         var lines = new ArrayList<>(findings.stream().map(this::toLine).toList());
         checkOwnClock().ifPresent(lines::add);
         checkVersions().forEach(lines::add);
+        new V2Backups(seen)
+                .adviseBackup()
+                .ifPresent(how -> lines.add(warn("clients have written v2 keys, and no snapshot contains those", how)));
         seen.hosts().forEach(host -> checkSpare(host).ifPresent(lines::add));
         return lines;
     }

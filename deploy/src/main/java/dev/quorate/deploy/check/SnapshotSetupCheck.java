@@ -1,8 +1,8 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
@@ -61,7 +61,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                     ? Optional.of(failReplay("I find no etcd on this machine"))
                     : Optional.empty();
         }
-        if (version.get().generation() == Generation.V2) {
+        if (!version.get().has(Capability.SNAPSHOTS)) {
             return Optional.of(CheckLine.fail(
                     withPrefix("etcd 2 does not support snapshots"), "remove `snapshots` from this cluster"));
         }

@@ -56,7 +56,7 @@ public record CheckUpgradeCommand(
             }
             var cluster = connected.toPorts(new SystemResolver());
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
-            var answer = new UpgradeInspector(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
+            var answer = new UpgradeInspector(cluster).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
             var names = cluster.inventory().podNames();
             var json = toCheckLines(connected, answer).stream()

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.TextEscaper;
@@ -207,7 +207,7 @@ public final class SetupWizard {
             writeCluster(found, pods.map(StatefulSetDiscovery.Found::settings));
             var role = pods.map(this::writeKubernetes);
             var snapshotFolder = Optional.of(config.toAbsolutePath().resolveSibling(folder))
-                    .filter(_ -> found.version().generation() != Generation.V2);
+                    .filter(_ -> found.version().has(Capability.SNAPSHOTS));
             snapshotFolder.ifPresent(_ -> appendYamlKey(
                     "    snapshots: {every: 6h, keep: 8}",
                     "Scheduled snapshots. Each is as large as etcd's database, and contains all its keys."));

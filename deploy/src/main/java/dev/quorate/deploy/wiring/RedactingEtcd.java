@@ -51,8 +51,16 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     }
 
     @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return redact(etcd.readV2Hash(endpoint, upToIndex, deadline));
+    }
+
+    @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
-        var hash = etcd.readHash(endpoint, revision, deadline);
+        return redact(etcd.readHash(endpoint, revision, deadline));
+    }
+
+    private DataHash redact(DataHash hash) {
         return switch (hash) {
             case DataHash.Failed(var why) -> new DataHash.Failed(redaction.redactLine(why));
             case DataHash.Unable(var why) -> new DataHash.Unable(redaction.redactLine(why));

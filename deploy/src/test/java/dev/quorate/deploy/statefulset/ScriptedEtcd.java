@@ -157,6 +157,11 @@ final class ScriptedEtcd implements SnapshotReader {
     }
 
     @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return new DataHash.Unable("it has no v2 API");
+    }
+
+    @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return new DataHash.Hashed(revision, 0, PodHosts.podOf(endpoint).equals(divergent) ? 2 : 1);
     }

@@ -3,11 +3,11 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
@@ -85,7 +85,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                     blocked.getFirst().host() + " is being defragmented, and I defragment only one member at a time.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
-        if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
+        if (seen.health() instanceof ClusterHealth.Clear health && !health.has(Capability.QUOTA)) {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_VERSION, "etcd 2 has no database file.", "There is nothing to do.");
         }

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -108,12 +108,13 @@ public final class RestartMember extends BuiltInRunbook {
         var upgrade = new RollingUpgrade(now, List.of(restart));
         var ends = upgrade.isFinalRestart(restart);
         var steps = new ArrayList<Step>();
-        var savesOnlyCopy = !ends && now.health().members().size() == 1 && now.generation() == Generation.V3;
+        var savesOnlyCopy =
+                !ends && now.health().members().size() == 1 && now.health().has(Capability.SNAPSHOTS);
         if (ends || savesOnlyCopy) {
             steps.add(now.snapshotStep());
         }
         if (now.isOrMayBecomeLeader(member)
-                && now.generation() == Generation.V3
+                && now.canMoveLeader()
                 && now.health().voters().size() > 2) {
             steps.add(now.moveLeaderFrom(member));
         }
@@ -144,7 +145,7 @@ public final class RestartMember extends BuiltInRunbook {
 
     private static List<Step> stepsWhileDown(PlanContext now, Member member, Launcher place) {
         var steps = new ArrayList<Step>();
-        if (now.isLeader(member) && now.generation() == Generation.V3) {
+        if (now.isLeader(member) && now.canMoveLeader()) {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.addAll(place.stop(new ClusterCheck.StillDown(member.id())));

@@ -3,7 +3,6 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -117,7 +116,7 @@ public final class RestartMembers extends BuiltInRunbook {
             steps.add(now.snapshotStep());
         }
         for (var restart : restarts) {
-            if (now.generation() == Generation.V3) {
+            if (now.canMoveLeader()) {
                 // An election may make any member the leader. One that is done takes over, if there is one.
                 var next = restart.equals(restarts.getFirst()) ? restarts.getLast() : restarts.getFirst();
                 steps.add(now.moveLeader(restart.member(), next.member()));

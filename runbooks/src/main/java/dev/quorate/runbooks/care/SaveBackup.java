@@ -1,8 +1,11 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
@@ -24,6 +27,17 @@ public final class SaveBackup extends BuiltInRunbook {
                 ask,
                 seen,
                 now -> now.planWithoutComparison(
-                        "save snapshot of " + ask.cluster(), List.of(), List.of(), List.of(now.snapshotStep())));
+                        "save snapshot of " + ask.cluster(),
+                        List.of(),
+                        adviseOnV2Keys(seen),
+                        List.of(now.snapshotStep())));
+    }
+
+    private static Remarks adviseOnV2Keys(ClusterState seen) {
+        var remarks = new Remarks.Builder();
+        new V2Backups(seen)
+                .adviseBackup()
+                .ifPresent(how -> remarks.add(Remark.Kind.AFTERWARDS, "This snapshot lacks the v2 keys. " + how));
+        return remarks.build();
     }
 }

@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
@@ -125,7 +124,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         if (risk != Risk.DISASTER && seen.health() instanceof ClusterHealth.Clear health) {
             var now = new PlanContext(ask, seen, health);
             healthyVoter()
-                    .filter(voter -> now.generation() == Generation.V3 && now.isOrMayBecomeLeader(voter))
+                    .filter(voter -> now.canMoveLeader() && now.isOrMayBecomeLeader(voter))
                     .ifPresent(voter -> steps.add(now.moveLeaderFrom(voter)));
         }
         steps.add(healthyVoter()

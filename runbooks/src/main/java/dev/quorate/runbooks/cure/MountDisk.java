@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
@@ -89,14 +89,10 @@ public final class MountDisk extends BuiltInRunbook {
     private static Optional<Refusal> refuseUsedMountPoint(HostRepair host) {
         var at = host.address();
         var mount = absentMounts(host).getFirst();
-        var hasKeys = host.place()
-                        .dataFacts()
-                        .flatMap(HostView.DataDirectory::database)
-                        .filter(stored -> stored.revision() > 1)
-                        .isPresent()
+        var hasKeys = host.seen().presenceOn(at).hasData()
                 || host.seen().answered().stream()
                         .anyMatch(view -> view.endpoint().address().equals(at)
-                                && view.status().revision() > 1);
+                                && DataPresence.of(view.status()).hasData());
         var isOurs = Lineage.logOn(host.place().host())
                 .filter(host.cluster()::equals)
                 .isPresent();

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
@@ -49,7 +48,7 @@ public final class MoveLeader extends BuiltInRunbook {
             return Optional.of(refusals.refuse(
                     RefusalCode.NOTHING_TO_DO, at + " is the leader already.", "Ask `members` to see the others."));
         }
-        if (now.generation() == Generation.V2) {
+        if (!now.canMoveLeader()) {
             return Optional.of(refusals.refuse(
                     RefusalCode.UNSUPPORTED_VERSION,
                     "etcd " + now.version() + " cannot hand over the leadership.",

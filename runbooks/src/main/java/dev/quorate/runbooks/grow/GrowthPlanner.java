@@ -1,11 +1,13 @@
 package dev.quorate.runbooks.grow;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
@@ -29,10 +31,22 @@ final class GrowthPlanner {
                         now, places.stream().map(HostFocus::address).toList())
                 .steps(joinings, JoinSteps::joinAsNewHost));
         var all = new Remarks.Builder();
+        if (now.needsSecondVoter()) {
+            all.add(
+                    Remark.Kind.WARNING,
+                    describeSecondVoter(now, joinings.getFirst().place().address()));
+        }
         all.addAll(remarks);
         now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more member afterwards."));
         all.addAll(HostWarnings.of(now.seen()));
         return now.plan(title, places, all.build(), steps);
+    }
+
+    private static String describeSecondVoter(PlanContext now, Address second) {
+        var lone = now.health().voters().getFirst().address();
+        return "The cluster has no quorum from the moment " + second + " is added until etcd has started there."
+                + " If it does not start, repair that host and say `retry`. Otherwise say `abort`, and then "
+                + BotCommand.recover(lone).losing(List.of(second)) + " with that host switched off. No data is lost.";
     }
 
     static Planned planUnlessProxy(RefusalFactory refusals, JoinSteps joining, Function<JoinSteps, Planned> plan) {

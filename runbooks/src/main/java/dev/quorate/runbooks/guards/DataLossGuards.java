@@ -2,20 +2,24 @@ package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -27,12 +31,19 @@ import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Refuses to give up a host's data that the cluster lacks, no matter which members are healthy.
 public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     /// Refuses if the host may have data that the cluster lacks. Names both copies with their numbers.
     public Optional<Refusal> refuseIfUniqueData(Address host) {
         var copies = new Copies(now.seen(), now.health());
+        if (servesLostV2Keys(host)) {
+            return Optional.of(refusals.refuse(
+                    RefusalCode.DATA_AT_RISK,
+                    host + " has v2 keys that the other members have lost.",
+                    copies.rescueRemedy(host)));
+        }
         if (copies.standing(host) instanceof Copies.Unsure) {
             return Optional.of(refuseIncomparableData(copies, host));
         }
@@ -56,6 +67,21 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         .thenByHand("To discard that data instead, move " + dataDirectory(host)
                                 + "/member away yourself and ask again.")
                         .keepingStopped(host));
+    }
+
+    /// For v3 keys, a card can list what only this member has. For v2 keys it cannot.
+    private boolean servesLostV2Keys(Address host) {
+        var holders = now.seen()
+                .lineage()
+                .continuity()
+                .openBreak()
+                .map(HistoryBreak::holders)
+                .orElse(Set.of());
+        return now.seen()
+                .findAnswerAt(host)
+                .map(EndpointView.Answered::status)
+                .filter(status -> status.v2().hasKeys() && holders.contains(status.memberId()))
+                .isPresent();
     }
 
     private Refusal refuseIncomparableData(Copies copies, Address host) {
@@ -114,23 +140,36 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     /// `outcome` says what the plan does with that data.
     public static Optional<Remark> warnOfUnconfirmedWrites(PlanContext now, Member member, String outcome) {
         var host = member.address();
-        if (now.health().healthy(member)
-                || now.generation() == Generation.V2
-                || now.seen().holdsOutdatedLog(host)) {
+        if (now.health().healthy(member) || now.seen().holdsOutdatedLog(host)) {
             return Optional.empty();
         }
-        var lead = "I cannot confirm that the cluster has the last writes of " + host;
-        var risk = ". These writes can only be missing if the disks of the other members were rolled back. ";
         return now.seen()
                 .data(host)
                 .filter(data -> data.wal().isPresent())
-                .flatMap(data -> data.database().isEmpty()
-                        ? Optional.of(lead + ", because I could not read its database" + risk)
-                        : data.database()
-                                .filter(DataLossGuards::hasUnconfirmedWrites)
-                                .map(stored -> lead + " (revision " + stored.revision()
-                                        + "). That is normal after a compaction" + risk))
-                .map(doubt -> Remark.of(Remark.Kind.DATA_RISK, doubt + outcome));
+                .flatMap(data -> explainUnconfirmedWrites(data, now))
+                .map(why -> Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        "I cannot confirm that the cluster has the last writes of " + host + why
+                                + ". These writes can only be missing if the disks of the other members were rolled"
+                                + " back. "
+                                + outcome));
+    }
+
+    private static Optional<String> explainUnconfirmedWrites(HostView.DataDirectory data, PlanContext now) {
+        if (data.shared() == Shared.YES || DataPresence.of(data).isEmpty()) {
+            return Optional.empty();
+        }
+        var stored = data.database();
+        if (stored.isEmpty() && now.health().has(Capability.SNAPSHOTS)) {
+            return Optional.of(", because I could not read its database");
+        }
+        var hasV2Keys =
+                data.v2().map(V2Writes::presence).filter(DataPresence::hasData).isPresent();
+        return stored.filter(DataLossGuards::hasUnconfirmedWrites)
+                .map(end -> " (revision " + end.revision() + "). That is normal after a compaction")
+                .or(() -> hasV2Keys || stored.isEmpty()
+                        ? Optional.of(", because I could not find them in the write-ahead logs of the others")
+                        : Optional.empty());
     }
 
     public static boolean hasUnconfirmedWrites(DatabaseEnd stored) {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -268,14 +269,12 @@ public final class HostGuards {
                                 + locate("listen-peer-urls").change("correct").toClause() + ".")));
     }
 
-    /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
+    /// Leaves out a log that never had a leader or a key. A wiped member writes such a log
     /// when it starts from a static list, under whatever ids that list gives it.
     private Optional<HostView.WalIdentity> findUsedWal() {
         return host.data()
                 .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
-                        || data.database()
-                                .filter(stored -> stored.revision() <= 1)
-                                .isEmpty())
+                        || !DataPresence.of(data).isEmpty())
                 .flatMap(HostView.DataDirectory::wal);
     }
 

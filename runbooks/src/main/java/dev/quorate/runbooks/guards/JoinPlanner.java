@@ -38,7 +38,6 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
     public Optional<Refusal> checkCluster() {
         return refuseIfAlreadyMember()
                 .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
-                .or(this::refuseUnsafeSecondVoter)
                 .or(this::checkClusterHealth);
     }
 
@@ -62,18 +61,6 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                                                 .thenAskAgain())));
     }
 
-    /// A cluster grows from one voter to two only through a learner. A voter counts once it is added, and until it
-    /// starts nothing can be written or undone.
-    private Optional<Refusal> refuseUnsafeSecondVoter() {
-        return refusals.refuseIf(
-                now.health().voters().size() == 1 && !now.version().hasLearners(),
-                RefusalCode.QUORUM_AT_RISK,
-                "The cluster has one voter, and etcd " + now.version()
-                        + " has no learners. Adding a second voter would block all writes until it starts, and could"
-                        + " not be undone.",
-                Remedy.beforeAskingAgain("Upgrade etcd to 3.4 or later, where a second member joins as a learner."));
-    }
-
     /// Growing is not a repair: every voter must be healthy first, and no learner may be pending.
     private Optional<Refusal> checkClusterHealth() {
         var sick = now.health().voters().stream()
@@ -94,6 +81,14 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                                     BotCommand.replace(first, address))));
         }
         var url = now.peerUrlAt(address);
+        if (now.needsSecondVoter()) {
+            // The card accepts the loss of the quorum, which is all that the guard would report.
+            return refusals.refuseIf(
+                    !now.health().alarms().isEmpty(),
+                    RefusalCode.ALARM_RAISED,
+                    "etcd has raised an alarm.",
+                    Remedy.diagnose());
+        }
         return new LearnerPromotion(now, refusals)
                 .refusePendingLearner()
                 .or(() -> refusals.checkMemberChange(now.addMemberChange(url), now.health(), url));

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -7,6 +8,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -57,9 +59,20 @@ public final class PlanPipeline {
                                 DependentUnitSteps.addTo(
                                         seen,
                                         noteStrandedWrites(seen, StartLockSteps.addTo(seen, plan))
-                                                .withMoreRemarks(DataLossGuards.warnOfRemovals(seen, plan))))
+                                                .withMoreRemarks(DataLossGuards.warnOfRemovals(seen, plan))
+                                                .withMoreRemarks(noteV2Keys(seen, plan))))
                         .review()
                 : whole;
+    }
+
+    private static List<Remark> noteV2Keys(ClusterState seen, Plan plan) {
+        var isNeeded = plan.generation() == Generation.V3
+                && seen.hasV2Keys()
+                && plan.steps().stream()
+                        .anyMatch(step ->
+                                step.effects().host().isPresent() || step.after() instanceof DataCheck.SameData);
+        var words = "Clients have written v2 keys. No snapshot contains those, and I cannot compare hidden ones.";
+        return isNeeded ? List.of(Remark.of(Remark.Kind.V2_KEYS, words)) : List.of();
     }
 
     private static Plan noteStrandedWrites(ClusterState seen, Plan plan) {
@@ -76,7 +89,7 @@ public final class PlanPipeline {
         var refusals = RefusalFactory.forRequest(now.ask());
         return refusals.refuseIfNoneHealthy(now.health())
                 .or(() -> refusals.refuseMixedMajors(ObservedVersions.ofMembers(now.seen())))
-                .or(() -> now.generation() == Generation.V2
+                .or(() -> !now.health().has(Capability.SNAPSHOTS)
                                 && now.v2BackupHosts().findAny().isEmpty()
                         ? Optional.of(refusals.noHostForV2Backup(now.version()))
                         : Optional.empty());

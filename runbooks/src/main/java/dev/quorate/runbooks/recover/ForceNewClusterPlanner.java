@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.BlockingFindings;
@@ -232,9 +234,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged
     /// writes.
     private boolean mustCommitWal() {
-        return !isEtcd2()
-                && !(chosen.supervisor().stopped()
-                        && chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent());
+        return !(chosen.supervisor().stopped()
+                && chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
     /// If the plan is undone, the others may form a majority that lacks the chosen member's data.
@@ -270,6 +271,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var remarks = new Remarks.Builder();
 
         remarks.add(describeLoss());
+        new V2Backups(cluster.seen())
+                .findRestoredOn(chosenHost())
+                .filter(_ ->
+                        !cluster.seen().lineage().had().contains(chosen.log().cluster()))
+                .ifPresent(backup -> remarks.add(
+                        Remark.Kind.FROM_BACKUP,
+                        "The data on " + chosenHost() + " is the backup of " + Utc.day(backup.at())
+                                + ". The cluster gets its id, " + chosen.log().cluster() + "."));
         remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)
                 .orElseGet(() -> new Remarks(List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
@@ -401,18 +410,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     private Remark describeLoss() {
         var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
-        if (mustCommitWal()
-                || chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent()) {
-            var kept = "All writes on " + chosenHost() + " are kept"
-                    + (mustCommitWal() ? ", even unacknowledged ones." : ".");
-            return Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
-        }
-        var dropped = chosen.walEnd()
-                .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
-                        + " at the end of the write-ahead log on " + chosenHost() + " will be lost too.")
-                .orElse("I cannot tell how many entries at the end of the write-ahead log on " + chosenHost()
-                        + " will be lost too.");
-        return Remark.of(Remark.Kind.NOTE, loss + dropped);
+        var kept =
+                "All writes on " + chosenHost() + " are kept" + (mustCommitWal() ? ", even unacknowledged ones." : ".");
+        return Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
     }
 
     private boolean isEtcd2() {

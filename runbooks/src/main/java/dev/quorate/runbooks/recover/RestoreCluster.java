@@ -3,8 +3,10 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.loss.OwnBackup;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.LatestRestoreGuard;
@@ -65,10 +67,7 @@ public final class RestoreCluster extends BuiltInRunbook {
                 RefusalCode.UNSUPPORTED_VERSION,
                 "The cluster runs etcd " + cluster.versions().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
-                "Find a backup: `backup.quorate-...` in the data directory of the host that made it."
-                        + " Stop etcd on one host, and move its `member` directory aside."
-                        + " Put the backup's `member` directory there, with the same owner."
-                        + " Then ask `recover cluster from`, followed by the address of that host.");
+                Remedy.of(OwnBackup.adviseV2Restore("", cluster.seen())));
     }
 
     private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {

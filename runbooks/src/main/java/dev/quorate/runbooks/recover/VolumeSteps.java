@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
@@ -108,7 +109,9 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         return Remark.of(
                 Remark.Kind.NOTE,
                 unread + "I halt before I move any data if that volume is empty or damaged, "
-                        + (revision > 1 ? "if it ends before revision " + revision + ", " : "")
+                        + (DataPresence.ofDatabase(revision).hasData()
+                                ? "if it ends before revision " + revision + ", "
+                                : "")
                         + "or if another pod that is down has newer data.");
     }
 

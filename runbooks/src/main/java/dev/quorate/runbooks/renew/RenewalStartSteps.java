@@ -3,7 +3,6 @@ package dev.quorate.runbooks.renew;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
@@ -110,7 +109,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
             var now = new PlanContext(renewal.ask(), seen(), health);
             var member = health.member(host.seat().id()).orElseThrow();
             var steps = new ArrayList<Step>();
-            if (now.isOrMayBecomeLeader(member) && now.generation() == Generation.V3) {
+            if (now.isOrMayBecomeLeader(member) && now.canMoveLeader()) {
                 steps.add(now.moveLeaderFrom(member));
             }
             steps.addAll(new MemberRestart(now, member, place.launcher()).steps(false));

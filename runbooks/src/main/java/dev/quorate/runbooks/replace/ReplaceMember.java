@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
@@ -141,11 +140,11 @@ public final class ReplaceMember extends BuiltInRunbook {
         var down = new ClusterCheck.StillDown(failed.id());
         var steps = new ArrayList<Step>();
         steps.add(now.snapshotStep());
-        if (now.isLeader(failed) && now.generation() == Generation.V3) {
+        if (now.isLeader(failed) && now.canMoveLeader()) {
             steps.add(now.moveLeaderFrom(failed));
         }
         steps.addAll(joining.place().stop(down));
-        if (now.isLeader(failed) && now.generation() == Generation.V2) {
+        if (now.isLeader(failed) && !now.canMoveLeader()) {
             steps.add(now.waitUntilAnotherLeads(failed));
         }
         steps.add(now.removeMember(

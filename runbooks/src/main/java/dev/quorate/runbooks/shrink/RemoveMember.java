@@ -127,7 +127,7 @@ public final class RemoveMember extends BuiltInRunbook {
     /// it.
     private static Optional<Refusal> checkLeaderStop(PlanContext now, RefusalFactory refusals, Member member) {
         var url = member.peerUrls().getFirst();
-        return now.generation() == Generation.V2
+        return !now.canMoveLeader()
                 ? Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .map(objection -> refusals.refuse(
                                 RefusalFactory.codeOf(objection),

@@ -118,8 +118,19 @@ public record JoinSteps(
     /// Like `rejoin`, for joining a lone voter without learners. The quorum is lost from the add until the
     /// start.
     public List<Step> joinAsSecondVoter(MemberId lone) {
-        var steps = new ArrayList<Step>();
-        steps.add(start.moveDataAside(suffix).forGood());
+        return joinAsSecondVoter(List.of(start.moveDataAside(suffix).forGood()), lone);
+    }
+
+    /// Like `joinAsSecondVoter`, for a host that is not a member and is not stopped yet.
+    public List<Step> joinLoneVoterAsNewHost(MemberId lone) {
+        var clearing = new ArrayList<>(place.stop(new ClusterCheck.NobodyAt(peerUrl)));
+        clearing.add(start.moveDataAside(suffix));
+        return joinAsSecondVoter(clearing, lone);
+    }
+
+    private List<Step> joinAsSecondVoter(List<Step> clearing, MemberId lone) {
+        var steps = new ArrayList<>(clearing);
+        steps.addAll(start.makeStartable());
         steps.addAll(start.prepare());
         steps.add(new Step(
                 "Add a voter at " + peerUrl + " (no quorum until it starts)",

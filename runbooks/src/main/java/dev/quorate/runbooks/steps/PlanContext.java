@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -46,6 +47,15 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         return version().generation();
     }
 
+    public boolean canMoveLeader() {
+        return health.has(Capability.MOVE_LEADER);
+    }
+
+    /// Whether the next member joins a lone voter as a voter, which costs the quorum until it has started.
+    public boolean needsSecondVoter() {
+        return health.voters().size() == 1 && !health.has(Capability.LEARNERS);
+    }
+
     /// Returns the change that adds a member at this peer URL, as a learner if the version has learners.
     public Change addMemberChange(Url peerUrl) {
         return version().hasLearners() ? new Change.AddLearner(peerUrl) : new Change.AddVoter(peerUrl);
@@ -58,7 +68,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     /// Whether the member leads, or may be elected while a plan runs and can then hand the lead on.
     public boolean isOrMayBecomeLeader(Member member) {
         return isLeader(member)
-                || (generation() == Generation.V3
+                || (canMoveLeader()
                         && member.voter()
                         && health.healthy(member)
                         && nextLeader(member).isPresent());
@@ -123,13 +133,10 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         var focus = new ArrayList<>(places);
         var remarks = new Remarks.Builder();
         remarks.addAll(words);
-        if (generation() == Generation.V2) {
-            v2BackupHostsIn(steps)
-                    .filter(place ->
-                            places.stream().noneMatch(one -> one.address().equals(place.address())))
-                    .forEach(focus::add);
-            Etcd2Remarks.describeSubstitutes(version(), health.leader(), steps).ifPresent(remarks::add);
-        }
+        v2BackupHostsIn(steps)
+                .filter(place -> places.stream().noneMatch(one -> one.address().equals(place.address())))
+                .forEach(focus::add);
+        OldReleaseRemarks.describeSubstitutes(version(), health.leader(), steps).ifPresent(remarks::add);
         return new Plan(
                 title,
                 ask,
@@ -160,23 +167,20 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     /// Returns the step that saves the data before any change: a snapshot, or a backup for etcd 2.
     public Step snapshotStep() {
-        return switch (generation()) {
-            case V2 -> v2BackupStep(v2BackupHosts().findFirst().orElseThrow());
-            case V3 -> v3SnapshotStep();
-        };
+        return health.has(Capability.SNAPSHOTS)
+                ? v3SnapshotStep()
+                : v2BackupStep(v2BackupHosts().findFirst().orElseThrow());
     }
 
     /// Like `snapshotStep`, but avoids the host of the leaving member if another host has the data too.
     public Step snapshotStepBefore(Member leavingMember) {
-        return switch (generation()) {
-            case V2 ->
-                v2BackupStep(v2BackupHosts()
+        return health.has(Capability.SNAPSHOTS)
+                ? v3SnapshotStep()
+                : v2BackupStep(v2BackupHosts()
                         .filter(place -> !leavingMember.isAt(place.address()))
                         .findFirst()
                         .or(() -> v2BackupHosts().findFirst())
                         .orElseThrow());
-            case V3 -> v3SnapshotStep();
-        };
     }
 
     private Step v2BackupStep(EtcdHost place) {

@@ -31,17 +31,15 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
         return steps;
     }
 
-    /// Like `removeFollower`, for a member that leads or may lead by then: leadership is moved first. etcd 2 cannot
-    /// move it, so the member is stopped first and the others elect a leader.
+    /// Like `removeFollower`, for a member that leads or may lead by then: leadership is moved first. Where etcd
+    /// cannot move it, the member is stopped first and the others elect a leader.
     public List<Step> removeLeader(Check before) {
-        return switch (now.generation()) {
-            case V2 -> stopThenRemove(before);
-            case V3 -> {
-                var steps = new ArrayList<>(List.of(now.moveLeaderFrom(member)));
-                steps.addAll(removeFollower(before));
-                yield steps;
-            }
-        };
+        if (!now.canMoveLeader()) {
+            return stopThenRemove(before);
+        }
+        var steps = new ArrayList<>(List.of(now.moveLeaderFrom(member)));
+        steps.addAll(removeFollower(before));
+        return steps;
     }
 
     private List<Step> stopThenRemove(Check before) {

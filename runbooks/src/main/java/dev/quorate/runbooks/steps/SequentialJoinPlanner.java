@@ -31,7 +31,11 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
         var steps = new ArrayList<Step>();
         var voters = first.health().voters().size();
         for (var joining : joinings) {
-            steps.addAll(toVoter.apply(joining));
+            steps.addAll(
+                    first.needsSecondVoter() && voters == 1
+                            ? joining.joinLoneVoterAsNewHost(
+                                    first.health().voters().getFirst().id())
+                            : toVoter.apply(joining));
             steps.add(first.verifyHealth(++voters));
             steps.addAll(joining.cleanUpSteps());
             if (!joining.equals(joinings.getLast())) {

@@ -203,7 +203,7 @@ final class GroundTruth {
         return host.seen()
                 .flatMap(facts -> facts.data()
                         .map(data -> world.cluster.readWal(host.address(), data.path(), Duration.ofSeconds(5))
-                                        instanceof WalResult.Read(var end, var database)
+                                        instanceof WalResult.Read(var end, var database, _)
                                 ? facts.with(data.with(Optional.of(end), database))
                                 : facts))
                 .<HostView>map(facts -> new HostView.Reached(host.address(), host.evidence(), facts))

@@ -274,8 +274,8 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         var read = failsToReadWal ? new WalResult.NotRead("timed out") : cluster.readWal(host, dataDirectory, deadline);
-        return read instanceof WalResult.Read(var end, var database)
-                ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
+        return read instanceof WalResult.Read(var end, var database, var v2)
+                ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)), v2)
                 : read;
     }
 

@@ -5,9 +5,11 @@ import dev.quorate.core.database.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// Follows a log's records and finds the last committed entry of some kind.
@@ -21,6 +23,7 @@ final class CommittedEntryFinder {
     private final Predicate<ProtobufFields> entryFilter;
     private final Deque<LogEntry> uncommitted = new ArrayDeque<>();
     private Optional<LogEntry> lastCommitted = Optional.empty();
+    private Optional<LogEntry> firstCommitted = Optional.empty();
     private long lastIndex;
     private long commitIndex;
 
@@ -30,6 +33,10 @@ final class CommittedEntryFinder {
 
     static CommittedEntryFinder forWrites() {
         return new CommittedEntryFinder(CommittedEntryFinder::isWrite);
+    }
+
+    static CommittedEntryFinder forV2Writes() {
+        return new CommittedEntryFinder(V2RequestFinder::isKeyWrite);
     }
 
     static CommittedEntryFinder forIndex(long index) {
@@ -57,6 +64,13 @@ final class CommittedEntryFinder {
                         .or(() -> lastCommitted);
     }
 
+    /// Returns the first and the last committed entry, which may be one.
+    List<LogEntry> findEnds() {
+        return Stream.concat(firstCommitted.stream(), lastCommitted.stream())
+                .distinct()
+                .toList();
+    }
+
     private void append(ProtobufFields entry) {
         lastIndex = entry.number(3);
         // An entry replaces all from its index on.
@@ -75,17 +89,19 @@ final class CommittedEntryFinder {
         }
         while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= commitIndex) {
             lastCommitted = Optional.of(uncommitted.removeFirst());
+            firstCommitted = firstCommitted.or(() -> lastCommitted);
         }
     }
 
     /// The leader has sent a snapshot. The entries before it say nothing about the data that came with it.
     private void clearEntries() {
         uncommitted.clear();
+        firstCommitted = Optional.empty();
         lastCommitted = Optional.empty();
     }
 
     /// A request of the v2 API, such as a member's announcement of itself, has its method in field 2.
-    private static boolean isWrite(ProtobufFields entry) {
+    static boolean isWrite(ProtobufFields entry) {
         var fields = ProtobufFields.ofTruncated(entry.bytes(4)).pieces().keySet();
         return entry.number(1) == 0 && !fields.contains(2) && fields.stream().anyMatch(WRITE_FIELDS::contains);
     }

@@ -55,7 +55,7 @@ public record WalCommitBuilder(
     }
 
     /// Appends `walpb.Record{type=1, crc=2, data=3}`, and returns the checksum of the log up to it.
-    private static int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int previousCrc) {
+    private int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int previousCrc) {
         var checksum = ResumableCrc32c.update(previousCrc, ByteBuffer.wrap(data));
         var record = new ByteArrayOutputStream();
         ProtobufFields.writeNumber(record, 1, type);
@@ -89,8 +89,8 @@ public record WalCommitBuilder(
     }
 
     /// The length comes first. Its highest byte counts the zeros that pad the record to eight bytes.
-    private static byte[] addFrame(byte[] record) {
-        var padding = -record.length & 7;
+    private byte[] addFrame(byte[] record) {
+        var padding = position.isPadded() ? -record.length & 7 : 0;
         return ByteBuffer.allocate(Long.BYTES + record.length + padding)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(record.length | (padding == 0 ? 0 : (0x80L | padding) << 56))

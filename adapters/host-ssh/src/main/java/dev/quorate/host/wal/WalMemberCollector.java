@@ -58,6 +58,11 @@ final class WalMemberCollector {
         return snapshotIndex > 0;
     }
 
+    /// Whether the entries that were read begin no later than the next start would.
+    boolean hasAllSinceSnapshot() {
+        return firstIndex <= snapshotIndex + 1;
+    }
+
     /// The member whose log it is.
     MemberId ownId() {
         return ownId;

@@ -94,8 +94,7 @@ public record WalReader(
                             + " 3.5 there");
         }
         return stream.replaysV2()
-                ? new Probe.Result.Unmet(
-                        "its write-ahead log contains v2 API requests, which make the installed etcd 3.6 panic")
+                ? new Probe.Result.Unmet("its write-ahead log contains v2 API requests, which make etcd 3.6 panic")
                 : new Probe.Result.Met();
     }
 
@@ -152,7 +151,7 @@ public record WalReader(
 
     private ReadAttempt keepIfWhole(WalStreamReader stream, ReadAttempt attempt) {
         if (attempt instanceof Finished finished
-                && finished.answer() instanceof Read(_, var database)
+                && finished.answer() instanceof Read(_, var database, _)
                 && database.isPresent()) {
             stream.stamp().ifPresent(stamp -> cache.keep(stamp, finished));
         }
@@ -187,13 +186,15 @@ public record WalReader(
     private ReadAttempt toAttempt(WalEnd.Result result, WalStreamReader stream, Address host) {
         var database = stream.database();
         return switch (result) {
-            case WalEnd.Found(var end) -> new Finished(new Read(end, database), stream.commitBuilder());
+            case WalEnd.Found(var end) ->
+                new Finished(new Read(end, database, stream.v2Writes()), stream.commitBuilder());
             case WalEnd.NoEntry _ -> new NoEntry();
             case WalEnd.Damaged(var why) ->
                 new Finished(new Damaged(
                         host + ": the write-ahead log in " + directory + " is damaged: " + why
                                 + ". Recover from another host, or try to start etcd on a copy of the data.",
-                        database));
+                        database,
+                        stream.v2Writes()));
         };
     }
 

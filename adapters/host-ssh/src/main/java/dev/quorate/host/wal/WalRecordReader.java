@@ -32,13 +32,15 @@ final class WalRecordReader {
     private final BooleanSupplier keepsWholeRecord;
     private long offset;
     private int checksum;
-    private Position end = new Position(0, 0, "");
+    private Position end = new Position(0, 0, "", false);
+    private boolean isPadded;
 
     /// Where the next record would begin.
     ///
     /// - `checksum`: of all records before
     /// - `found`: the next eight bytes of the file in hex, or as many as it has
-    record Position(long offset, int checksum, String found) {}
+    /// - `isPadded`: whether the file has padded frames, which etcd 2 neither writes nor reads
+    record Position(long offset, int checksum, String found, boolean isPadded) {}
 
     /// `log` continues after this file. `checksum` covers all earlier records, and is zero if none was read.
     /// While `keepsWholeRecord` is true, a long record is kept whole too.
@@ -76,7 +78,7 @@ final class WalRecordReader {
     /// Throws if the stream ends before the file does, because that says nothing about the log.
     Result readNext() throws IOException {
         var head = readFully((int) Math.min(Long.BYTES, remainingBytes()));
-        end = new Position(offset - head.length, checksum, HexFormat.of().formatHex(head));
+        end = new Position(offset - head.length, checksum, HexFormat.of().formatHex(head), isPadded);
         if (head.length == 0) {
             return new End();
         }
@@ -126,6 +128,7 @@ final class WalRecordReader {
                         .put(rest.toByteArray())
                         .flip();
         if (matchesChecksum(record, sum)) {
+            isPadded |= padding > 0;
             return new Intact(record.number(1), ProtobufFields.of(data), record.bytes(3));
         }
         return isLastFile && torn

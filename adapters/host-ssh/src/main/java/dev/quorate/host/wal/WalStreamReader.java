@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.host.script.ScriptLineReader;
@@ -79,6 +80,20 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
         return v2.wouldBeReplayed();
     }
 
+    /// Empty if the files show nothing that the database does not.
+    Optional<V2Writes> v2Writes() {
+        var isWhole = walEnd().isPresent() && members.hasAllSinceSnapshot();
+        var found = v2.toWrites(isWhole, database.isPresent(), members.hasSnapshot());
+        // A damaged log is no reason to doubt an empty database.
+        var isDoubtful =
+                database.isPresent() && walEnd().filter(end -> end.index() > 0).isPresent();
+        return switch (found.presence()) {
+            case NONE -> Optional.of(found).filter(_ -> database.isEmpty());
+            case UNKNOWN -> Optional.of(found).filter(_ -> isDoubtful);
+            case V3_KEYS, V2_KEYS -> Optional.of(found);
+        };
+    }
+
     /// Returns the script's input.
     ScriptRequests requests() {
         return requests;
@@ -142,6 +157,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     private void parseLine(String line) {
         hasStarted |= line.endsWith("begun");
         members.acceptLine(line);
+        v2.acceptLine(line);
         if (line.startsWith("file ")) {
             WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
         } else if (line.matches("stamp [0-9a-f]{64}")) {

@@ -1,8 +1,9 @@
 # log-end.sh DIRECTORY COUNT USE: how far the data of the member in DIRECTORY goes. Changes nothing. Where USE is
 # `stopped`, only that of one that no process runs. Prints `begun`;
 # where there is a database, `database BYTES` and what it is asked for of it; a line `file NAME BYTES` for each of the last
-# COUNT files of the write-ahead log, `snapshot INDEX` and its members if a start would begin at one, an empty line, and all
-# the files as one gzip stream. With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
+# COUNT files of the write-ahead log, `snapshot INDEX` and its members if a start would begin at one, `v2-keys` if that
+# has any, an empty line, and all the files as one gzip stream.
+# With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
 # With `replayed` as INDEX or 0 as COUNT, it sends those that the next start reads: all since the newest snapshot.
 # For a stopped member on a host, a line `stamp HASH` follows `begun`. If that is the fifth argument, nothing else does.
@@ -72,6 +73,7 @@ if [ -f "$snapshot" ]; then
   echo "snapshot $(first_index "${snapshot%.snap}")"
   # The keys of the v2 API are in the same file, and stay on the host. A quote within one of them is escaped.
   grep -aoE '"Path":"/0/members/[0-9a-f]+/raftAttributes",[^}]*' -- "$snapshot" | head -n 100
+  ! grep -qF '"Path":"/1/' -- "$snapshot" || echo v2-keys
 fi
 # etcd allocates 64 MB for a file at once. Comparing its unused end takes a tenth of the time of packing it. BusyBox's
 # cmp has no -i, and is slower than its tr. The word `end` shows that all was read; ZW5k is that word in base64.

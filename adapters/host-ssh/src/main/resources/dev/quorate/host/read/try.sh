@@ -186,10 +186,10 @@ try_without_v2() { # DIRECTORY
   holders
   for holder in $(holders_of "$real"); do
     ! grep -qszxE '(ETCD_ENABLE_V2=|--?enable-v2=)(true|1)|--?enable-v2' "/proc/$holder/environ" "/proc/$holder/cmdline" \
-      || no 'it still runs with `--enable-v2`, and so writes WAL entries that make the installed etcd 3.6 panic'
+      || no 'it still runs with `--enable-v2`, and so writes WAL entries that make etcd 3.6 panic'
   done
   for snapshot in "$real"/member/snap/*.snap; do :; done
-  ! grep -qsF '"Path":"/1/' -- "$snapshot" || no "it holds keys of the v2 API, and the installed 3.6 does not start with them"
+  ! grep -qsF '"Path":"/1/' -- "$snapshot" || no "it holds keys of the v2 API, and etcd 3.6 does not start with them"
 }
 
 # The installed etcd gets no rights, no network and no data.

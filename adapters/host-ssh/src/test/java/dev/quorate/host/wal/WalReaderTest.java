@@ -112,7 +112,7 @@ final class WalReaderTest {
             shell.out().flush();
             shell.exit(0);
         });
-        assertThat(read()).isEqualTo(new Read(new LogEnd(2, 8, 0, 0, false)));
+        assertThat(((Read) read()).end()).isEqualTo(new LogEnd(2, 8, 0, 0, false));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -33,7 +34,7 @@ public final class RebootstrappedCluster {
     public static List<Snapshot> earlierSnapshots(ClusterState seen) {
         return seen.catalog()
                 .undamaged()
-                .filter(snapshot -> snapshot.revision() > 1
+                .filter(snapshot -> DataPresence.ofDatabase(snapshot.revision()).hasData()
                         && findFoundersAfter(snapshot, seen).isPresent())
                 .toList();
     }

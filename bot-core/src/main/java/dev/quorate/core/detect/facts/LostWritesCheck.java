@@ -20,8 +20,8 @@ public final class LostWritesCheck {
         if (copies.lost().isPresent() || !copies.unique().isEmpty()) {
             return Verdict.never("the cluster lacks writes that it had");
         }
-        if (health.isAll(Generation.V2)) {
-            return Verdict.unchecked("etcd 2 has no revisions to compare");
+        if (health.isAll(Generation.V2) || seen.hasV2Keys()) {
+            return Verdict.unchecked("v2 keys have no revisions to compare");
         }
         if (seen.hosts().stream().anyMatch(host -> copies.standing(host.address()) instanceof Copies.Unsure)) {
             return Verdict.unchecked("the last write of a stopped member cannot be compared");

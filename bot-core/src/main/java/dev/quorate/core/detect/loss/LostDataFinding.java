@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.pod.AbsentPodCures;
@@ -43,6 +44,10 @@ record LostDataFinding(Copies copies, Sighting then) {
     private String summarize() {
         var now = copies.cluster();
         var had = then.revision() + " at " + copies.time(then.at());
+        if (hasLostOnlyV2Keys()) {
+            return (hasOtherId() ? "The cluster has a new id, so it may lack" : "The cluster has lost data: it lacks")
+                    + " v2 keys that it had at " + copies.time(then.at()) + ".";
+        }
         if (hasOtherId() && !hasEarlierId()) {
             return "The cluster has a new id, so it was restored or created anew. It may have lost data: its revision"
                     + " was "
@@ -73,7 +78,8 @@ record LostDataFinding(Copies copies, Sighting then) {
                 Optional.of("The revision had fallen to " + open.found().revision() + ".")
                         .filter(_ -> open.found().revision() != copies.cluster().revision());
             case OTHER_KEYS ->
-                Optional.of("The keys do not match those that I saw at revision " + then.revision() + ".");
+                Optional.of("The keys do not match those that I saw "
+                        + (hasLostOnlyV2Keys() ? "then" : "at revision " + then.revision()) + ".");
             case LOWER_TERM -> Optional.of("The Raft term went back, which it never does in a running cluster.");
             case UNSTARTED_MEMBER -> Optional.of("A member that had served is listed as never started.");
             case SHORTER_LOG -> Optional.of("The Raft log is too short to hold the earlier writes and the new ones.");
@@ -182,13 +188,18 @@ record LostDataFinding(Copies copies, Sighting then) {
         if (openBreak().isEmpty() || !copies.unique().isEmpty()) {
             return Optional.empty();
         }
+        var backup = new V2Backups(seen()).listOwn().stream().findFirst();
         if (!mayAsk) {
             return Optional.of(new Cure.Command(
-                    "Unless you have a backup of your own, go on with the data that the cluster has now.",
+                    backup.map(own -> "Unless you want to go back to " + own.words())
+                                    .orElse("Unless you have a backup of your own")
+                            + ", go on with the data that the cluster has now.",
                     BotCommand.ACCEPT_DATA_LOSS));
         }
         return Optional.of(new Cure.Choice(
-                "Do you have a backup of your own with the missing data?",
+                backup.isPresent()
+                        ? "Do you want to go back to my last backup?"
+                        : "Do you have a backup of your own with the missing data?",
                 OwnBackup.adviseRestore("", seen()),
                 List.of(new Cure.Command(
                         "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
@@ -196,6 +207,10 @@ record LostDataFinding(Copies copies, Sighting then) {
 
     private Optional<HistoryBreak> openBreak() {
         return seen().lineage().continuity().openBreak();
+    }
+
+    private boolean hasLostOnlyV2Keys() {
+        return Copy.of(then, seen().lineage()).hasOnlyV2Keys();
     }
 
     private boolean hasOtherId() {

@@ -1,16 +1,57 @@
 package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// How a snapshot file that another tool has made gets to the bot, which then restores it as one of its own.
+/// How a snapshot file that another tool has made gets to the bot, which then restores it as one of its own. A backup
+/// of etcd 2 stays on a host, and a recovery starts from it there.
 public final class OwnBackup {
     private OwnBackup() {}
 
+    /// Says how to go back to the newest backup of etcd 2. `lead` says why, in whole sentences.
+    public static List<Cure> adviseV2Restore(String lead, ClusterState seen) {
+        var newest = new V2Backups(seen).listOwn().stream().findFirst().orElse(null);
+        var focus = Optional.ofNullable(newest)
+                .flatMap(backup -> DataMove.findFocus(backup.host(), seen))
+                .orElse(null);
+        if (newest == null || focus == null) {
+            return List.of(new Cure.ByHand((lead + " I see no backup of mine on the hosts. If you have one from"
+                            + " `etcdctl backup`, stop etcd on one host, and move its `member`"
+                            + " directory aside. Put the backup's `member` directory there, with"
+                            + " the same owner. Then ask `recover cluster from`, followed by the"
+                            + " address of that host.")
+                    .strip()));
+        }
+        var host = newest.host();
+        var lines = new ArrayList<String>();
+        if (seen.data(host).filter(HostView.DataDirectory::hasMember).isPresent()) {
+            lines.add(focus.moveAside("before-backup"));
+        }
+        lines.add("cp -anT " + newest.path() + "/member " + focus.dataDirectory() + "/member");
+        var why = (lead + " My newest backup is " + newest.words() + ", from " + Utc.day(newest.at()) + ".").strip();
+        var cures = new ArrayList<>(new StopAdvice(host, seen)
+                .before(why, "copy the backup into place, but do not start etcd. This deletes nothing.", lines));
+        cures.add(RebuildSource.offer(
+                "Then rebuild the cluster from it. All writes since that backup will be lost.",
+                new RebuildSource(seen).recoverCommand(host)));
+        return cures;
+    }
+
     /// `lead` says why, in whole sentences. The advisor cannot check the file, so a person does.
     public static List<Cure> adviseRestore(String lead, ClusterState seen) {
+        if (seen.lacks(Capability.SNAPSHOTS)) {
+            return adviseV2Restore(lead, seen);
+        }
         var folder = seen.schedule().describeFolder(seen.name());
         var file = seen.schedule().handedOver().orElse(null);
         if (file == null) {

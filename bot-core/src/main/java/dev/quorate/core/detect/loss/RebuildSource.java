@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
@@ -105,8 +106,10 @@ public record RebuildSource(ClusterState seen) {
     }
 
     private boolean clusterHadNoWrites() {
-        return seen.lineage().reached() <= 1
-                && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
+        return !DataPresence.of(seen.lineage().reached(), seen.lineage().v2()).hasData()
+                && seen.catalog().all().stream()
+                        .noneMatch(snapshot ->
+                                DataPresence.ofDatabase(snapshot.revision()).hasData());
     }
 
     /// Returns the best restore, if it has more than every host. The revision of an aborted restore was raised, and

@@ -190,9 +190,10 @@ public final class SplitClusterDetector implements Detector {
                 .<Cure>map(side -> new Cure.Command(
                         "You can keep the data of " + side.joinHosts() + " instead.", commandToKeep(side, seen)))
                 .toList();
+        var listing = seen.hasV2Keys() ? "ETCDCTL_API=2 etcdctl ls --recursive" : "etcdctl get '' --prefix --keys-only";
         var hint = split.sides().stream()
                         .anyMatch(side -> side.isServing() && side.ownKeys(seen).isEmpty())
-                ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
+                ? "To see a side's keys, run `" + listing + "` on its host.\n"
                 : "";
         var command = commandToKeep(first, seen);
         var keep = new Cure.Command(

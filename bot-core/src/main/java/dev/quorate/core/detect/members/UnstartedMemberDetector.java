@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -162,8 +163,7 @@ public final class UnstartedMemberDetector implements Detector {
     /// A restore gives a member its data before its first start. It then only has to be started.
     private static boolean hasOwnWal(Member member, ClusterState seen) {
         return seen.data(member.address())
-                .filter(data ->
-                        data.database().filter(stored -> stored.revision() > 1).isPresent())
+                .filter(data -> DataPresence.of(data).hasData())
                 .flatMap(HostView.DataDirectory::wal)
                 .filter(log -> log.member().equals(member.id()))
                 .isPresent();

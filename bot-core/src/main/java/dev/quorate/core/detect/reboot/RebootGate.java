@@ -2,9 +2,9 @@ package dev.quorate.core.detect.reboot;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Quorum;
@@ -104,7 +104,7 @@ public final class RebootGate {
                 || voters.stream().noneMatch(voter -> voter.id().equals(health.leader()))) {
             return List.of(votes);
         }
-        var successor = health.isAll(Generation.V3)
+        var successor = health.has(Capability.MOVE_LEADER)
                 ? steady.stream().map(Member::address).findFirst()
                 : Optional.<Address>empty();
         return List.of(votes, new RebootReason.Leader(successor));

@@ -3,12 +3,12 @@ package dev.quorate.core.detect.start;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.MemberQuota;
@@ -190,7 +190,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
     private Optional<EndpointView.Answered> findAnsweringEndpoint(Address source) {
         return host.seen().answered().stream()
                 .filter(view -> view.endpoint().address().equals(source)
-                        && view.status().version().generation() == Generation.V3)
+                        && view.status().version().has(Capability.QUOTA))
                 .findFirst();
     }
 }

@@ -48,6 +48,11 @@ public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements 
     }
 
     @Override
+    public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+        return etcd.readV2Hash(names.urlToDial(endpoint), upToIndex, deadline);
+    }
+
+    @Override
     public DataHash readHash(Url endpoint, long revision, Duration deadline) {
         return etcd.readHash(names.urlToDial(endpoint), revision, deadline);
     }

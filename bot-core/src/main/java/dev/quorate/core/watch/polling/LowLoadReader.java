@@ -36,6 +36,11 @@ record LowLoadReader(HostNames names, EtcdReader etcd, HostReader hosts, RecentT
         }
 
         @Override
+        public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
+            return new DataHash.Unable("writes wait while a member lists its v2 keys");
+        }
+
+        @Override
         public DataHash readHash(Url endpoint, long revision, Duration deadline) {
             return new DataHash.Unable("writes wait while a member hashes its data");
         }

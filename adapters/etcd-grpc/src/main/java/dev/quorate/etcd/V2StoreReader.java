@@ -1,0 +1,155 @@
+package dev.quorate.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
+import dev.quorate.etcd.connection.AuthTokens;
+import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.EtcdHttpResponse;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.TlsContextCache;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.zip.CRC32C;
+
+/// Adds the v2 store to a member's answer. It sends only local reads, which put nothing into the Raft log. A member
+/// without the v2 API is asked again only after a long time, or if it may have restarted.
+final class V2StoreReader {
+    private static final String TOP_LEVEL_PATH = "/v2/keys/";
+    private static final String INDEX_HEADER = "X-Etcd-Index";
+    private static final int MAX_TOP_LEVEL_KEYS = 64;
+
+    /// A watch from the first index is the only request that shows hidden keys. It reports the first write at once,
+    /// fails if that is more than 1,000 events ago, and otherwise waits.
+    private static final String FIRST_WRITE_PATH = "/v2/keys/?wait=true&recursive=true&waitIndex=1";
+
+    private static final Duration FIRST_WRITE_TIME = Duration.ofMillis(50);
+    private static final Duration MAX_READ_TIME = Duration.ofSeconds(2);
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+
+    private final DeadlineExecutor executor;
+    private final BiFunction<Url, Duration, EtcdHttpConnection> connector;
+    private final Map<Url, Reading> lastReadings = new ConcurrentHashMap<>();
+
+    /// Until `recheck`, a store that is off is not asked, and one with too many keys is not listed.
+    private record Reading(V2Store store, long term, Deadline recheck) {
+        boolean isCurrent(EndpointView.Status status) {
+            return term == status.term() && !recheck.isExpired();
+        }
+    }
+
+    V2StoreReader(DeadlineExecutor executor, BiFunction<Url, Duration, EtcdHttpConnection> connector) {
+        this.executor = executor;
+        this.connector = connector;
+    }
+
+    EndpointView addTo(EndpointView view, Duration timeLeft) {
+        var endpoint = view.endpoint();
+        if (!(view instanceof EndpointView.Answered(_, var evidence, var status, var reading))) {
+            lastReadings.computeIfPresent(endpoint, (_, last) -> new Reading(last.store(), -1, last.recheck()));
+            return view;
+        }
+        var within = timeLeft.compareTo(MAX_READ_TIME) < 0 ? timeLeft : MAX_READ_TIME;
+        return status.version().has(Capability.V2_STORE)
+                ? new EndpointView.Answered(endpoint, evidence, status.with(read(endpoint, status, within)), reading)
+                : view;
+    }
+
+    private V2Store read(Url endpoint, EndpointView.Status status, Duration within) {
+        var last = Optional.ofNullable(lastReadings.get(endpoint));
+        var known = last.map(Reading::store);
+        var current = last.filter(one -> one.isCurrent(status));
+        if (current.isPresent() && known.get().equals(V2Store.OFF)) {
+            return V2Store.OFF;
+        }
+        var isOnlyStore = !status.version().has(Capability.SNAPSHOTS);
+        var lists = current.isEmpty() || known.get().topLevel().isPresent();
+        var found = executor.runWithin(within, () -> {
+                    try (var http = connector.apply(endpoint, within)) {
+                        return Optional.of(request(http, lists, known, isOnlyStore));
+                    } catch (IOException | TlsContextCache.UnusableFilesException _) {
+                        return Optional.<V2Store>empty();
+                    }
+                })
+                .flatMap(store -> store);
+        if (found.isPresent()) {
+            var recheck = current.map(Reading::recheck).orElseGet(() -> GrpcDeadlines.after(RECHECK_INTERVAL));
+            lastReadings.put(endpoint, new Reading(found.get(), status.term(), recheck));
+            return found.get();
+        }
+        var isOff = known.map(V2Store.OFF::equals).orElse(!status.version().has(Capability.V2_API_BY_DEFAULT));
+        if (isOff) {
+            lastReadings.put(endpoint, new Reading(V2Store.OFF, status.term(), GrpcDeadlines.after(RETRY_INTERVAL)));
+            return V2Store.OFF;
+        }
+        return new V2Store(DataPresence.UNKNOWN, 0, Optional.empty(), isOnlyStore);
+    }
+
+    private V2Store request(EtcdHttpConnection http, boolean lists, Optional<V2Store> known, boolean isOnlyStore)
+            throws IOException, InterruptedException {
+        var listing = lists ? listTopLevel(http) : Optional.<EtcdHttpResponse>empty();
+        var answer = listing.isPresent() ? listing.get() : http.get(TOP_LEVEL_PATH + AuthTokens.PROBE_KEY);
+        if (answer.isDenial()) {
+            // The v2 API has users of its own, so somebody has set it up.
+            return new V2Store(DataPresence.V2_KEYS, 0, Optional.empty(), isOnlyStore);
+        }
+        var index = answer.numberHeader(INDEX_HEADER).orElse(0);
+        if (index == 0) {
+            return V2Store.OFF;
+        }
+        var topLevel = listing.filter(EtcdHttpResponse::isSuccess)
+                .map(found -> found.json().path("node").path("nodes"))
+                .filter(nodes -> nodes.size() <= MAX_TOP_LEVEL_KEYS)
+                .map(V2StoreReader::toChecksums);
+        var isWritten = !topLevel.equals(Optional.of(Map.of())) || hasHiddenWrite(http, index, known);
+        return new V2Store(isWritten ? DataPresence.V2_KEYS : DataPresence.NONE, index, topLevel, isOnlyStore);
+    }
+
+    /// Empty if the answer is too long. Any other failure repeats itself at the next request.
+    private static Optional<EtcdHttpResponse> listTopLevel(EtcdHttpConnection http) throws InterruptedException {
+        try {
+            return Optional.of(http.get(TOP_LEVEL_PATH));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<Long, Long> toChecksums(JsonNode nodes) {
+        var checksums = new HashMap<Long, Long>();
+        for (var node : nodes) {
+            var sum = new CRC32C();
+            sum.update(node.path("key").asText().getBytes(StandardCharsets.UTF_8));
+            checksums.put(node.path("createdIndex").asLong(), sum.getValue());
+        }
+        return checksums;
+    }
+
+    /// A key that was deleted again counts too.
+    private boolean hasHiddenWrite(EtcdHttpConnection http, long index, Optional<V2Store> known)
+            throws IOException, InterruptedException {
+        if (known.filter(last -> last.index() == index).isPresent()) {
+            return known.get().hasKeys();
+        }
+        var body = http.stream(FIRST_WRITE_PATH).body();
+        var firstByte = executor.threads().submit(() -> body.read());
+        try {
+            return GrpcDeadlines.await(firstByte, GrpcDeadlines.after(FIRST_WRITE_TIME)) >= 0;
+        } catch (StatusRuntimeException _) {
+            return false;
+        } finally {
+            firstByte.cancel(true);
+        }
+    }
+}
