@@ -34,8 +34,9 @@ class V2KeysTest {
     private static void assertRecovers(TestBot bot, List<Integer> earlier) throws InterruptedException {
         assertThat(bot.answer("alice", "health")).contains(RECOVERY).doesNotContain("start member", "3 members hold");
         bot.refusal("alice", "replace member 10.0.1.1 because it does not follow");
-        bot.clock.advance(Duration.ofMinutes(1));
-        bot.runs(RECOVERY);
+        var plan = bot.plan(RECOVERY + " because it has the keys");
+        bot.clock.advance(Duration.ofSeconds(5));
+        bot.approve(plan);
         assertThat(bot.outcome().text()).startsWith("done: ");
         IntStream.rangeClosed(1, 3)
                 .forEach(host -> assertThat(bot.cluster.writesOn(host)).containsAll(earlier));
@@ -138,6 +139,16 @@ class V2KeysTest {
                     .contains("no snapshot contains those", "etcdctl backup --data-dir /var/lib/etcd2");
             bot.runs("save snapshot");
             assertThat(bot.outcome().text()).contains("This snapshot lacks the v2 keys", "etcdctl backup");
+        }
+    }
+
+    @Test
+    void after_a_total_loss_no_snapshot_passes_for_a_backup_of_v2_keys() throws InterruptedException {
+        try (var bot = withV2Keys("3.4.23")) {
+            bot.runs("save snapshot");
+            bot.awaits(RunState.DONE);
+            IntStream.rangeClosed(1, 3).forEach(bot.cluster::wipeMemberData);
+            assertThat(bot.answer("alice", "health")).contains("No snapshot has the v2 keys", "`etcdctl backup`");
         }
     }
 

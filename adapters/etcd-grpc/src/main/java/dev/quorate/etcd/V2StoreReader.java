@@ -14,6 +14,7 @@ import dev.quorate.etcd.connection.TlsContextCache;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ final class V2StoreReader {
     /// fails if that is more than 1,000 events ago, and otherwise waits.
     private static final String FIRST_WRITE_PATH = "/v2/keys/?wait=true&recursive=true&waitIndex=1";
 
-    private static final Duration FIRST_WRITE_TIME = Duration.ofMillis(50);
+    private static final Duration FIRST_WRITE_TIME = Duration.ofMillis(100);
+    private static final Duration MIN_READ_TIME = Duration.ofMillis(750);
     private static final Duration MAX_READ_TIME = Duration.ofSeconds(2);
     private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
@@ -61,44 +63,53 @@ final class V2StoreReader {
             lastReadings.computeIfPresent(endpoint, (_, last) -> new Reading(last.store(), -1, last.recheck()));
             return view;
         }
-        var within = timeLeft.compareTo(MAX_READ_TIME) < 0 ? timeLeft : MAX_READ_TIME;
         return status.version().has(Capability.V2_STORE)
-                ? new EndpointView.Answered(endpoint, evidence, status.with(read(endpoint, status, within)), reading)
+                ? new EndpointView.Answered(endpoint, evidence, status.with(read(endpoint, status, timeLeft)), reading)
                 : view;
     }
 
-    private V2Store read(Url endpoint, EndpointView.Status status, Duration within) {
+    private V2Store read(Url endpoint, EndpointView.Status status, Duration timeLeft) {
         var last = Optional.ofNullable(lastReadings.get(endpoint));
-        var known = last.map(Reading::store);
         var current = last.filter(one -> one.isCurrent(status));
-        if (current.isPresent() && known.get().equals(V2Store.OFF)) {
+        if (current.filter(one -> one.store().equals(V2Store.OFF)).isPresent()) {
             return V2Store.OFF;
         }
-        var isOnlyStore = !status.version().has(Capability.SNAPSHOTS);
-        var lists = current.isEmpty() || known.get().topLevel().isPresent();
+        // A member without a quorum has used up the deadline. If its database is empty, much depends on this answer.
+        var decidesPresence = DataPresence.ofDatabase(status.revision()).isEmpty();
+        var least = decidesPresence ? MIN_READ_TIME : Duration.ZERO;
+        var within = Duration.ofMillis(Math.clamp(timeLeft.toMillis(), least.toMillis(), MAX_READ_TIME.toMillis()));
+        var unread = new V2Store(
+                DataPresence.UNKNOWN, 0, Optional.empty(), !status.version().has(Capability.SNAPSHOTS));
+        var seemsOff = last.map(one -> one.store().equals(V2Store.OFF))
+                .orElse(!status.version().has(Capability.V2_API_BY_DEFAULT));
+        var afterFailure = seemsOff ? V2Store.OFF : unread;
+        var afterTimeout = decidesPresence && last.isEmpty() ? unread : afterFailure;
         var found = executor.runWithin(within, () -> {
                     try (var http = connector.apply(endpoint, within)) {
-                        return Optional.of(request(http, lists, known, isOnlyStore));
+                        var store = request(http, current.map(Reading::store), unread.isOnlyStore());
+                        return new Reading(
+                                store,
+                                status.term(),
+                                current.map(Reading::recheck).orElse(GrpcDeadlines.after(RECHECK_INTERVAL)));
+                    } catch (HttpTimeoutException _) {
+                        return toFailedReading(afterTimeout, status);
                     } catch (IOException | TlsContextCache.UnusableFilesException _) {
-                        return Optional.<V2Store>empty();
+                        return toFailedReading(afterFailure, status);
                     }
                 })
-                .flatMap(store -> store);
-        if (found.isPresent()) {
-            var recheck = current.map(Reading::recheck).orElseGet(() -> GrpcDeadlines.after(RECHECK_INTERVAL));
-            lastReadings.put(endpoint, new Reading(found.get(), status.term(), recheck));
-            return found.get();
-        }
-        var isOff = known.map(V2Store.OFF::equals).orElse(!status.version().has(Capability.V2_API_BY_DEFAULT));
-        if (isOff) {
-            lastReadings.put(endpoint, new Reading(V2Store.OFF, status.term(), GrpcDeadlines.after(RETRY_INTERVAL)));
-            return V2Store.OFF;
-        }
-        return new V2Store(DataPresence.UNKNOWN, 0, Optional.empty(), isOnlyStore);
+                .orElseGet(() -> toFailedReading(afterTimeout, status));
+        lastReadings.put(endpoint, found);
+        return found.store();
     }
 
-    private V2Store request(EtcdHttpConnection http, boolean lists, Optional<V2Store> known, boolean isOnlyStore)
+    /// A listing that took too long is not repeated at the next poll.
+    private static Reading toFailedReading(V2Store assumed, EndpointView.Status status) {
+        return new Reading(assumed, status.term(), GrpcDeadlines.after(RETRY_INTERVAL));
+    }
+
+    private V2Store request(EtcdHttpConnection http, Optional<V2Store> known, boolean isOnlyStore)
             throws IOException, InterruptedException {
+        var lists = known.map(last -> last.topLevel().isPresent()).orElse(true);
         var listing = lists ? listTopLevel(http) : Optional.<EtcdHttpResponse>empty();
         var answer = listing.isPresent() ? listing.get() : http.get(TOP_LEVEL_PATH + AuthTokens.PROBE_KEY);
         if (answer.isDenial()) {
@@ -109,11 +120,11 @@ final class V2StoreReader {
         if (index == 0) {
             return V2Store.OFF;
         }
-        var topLevel = listing.filter(EtcdHttpResponse::isSuccess)
-                .map(found -> found.json().path("node").path("nodes"))
-                .filter(nodes -> nodes.size() <= MAX_TOP_LEVEL_KEYS)
-                .map(V2StoreReader::toChecksums);
-        var isWritten = !topLevel.equals(Optional.of(Map.of())) || hasHiddenWrite(http, index, known);
+        var nodes = listing.filter(EtcdHttpResponse::isSuccess)
+                .map(found -> found.json().path("node").path("nodes"));
+        var isWritten = nodes.filter(listed -> !listed.isEmpty()).isPresent() || hasAnyWrite(http, index, known);
+        var topLevel =
+                nodes.filter(listed -> listed.size() <= MAX_TOP_LEVEL_KEYS).map(V2StoreReader::toChecksums);
         return new V2Store(isWritten ? DataPresence.V2_KEYS : DataPresence.NONE, index, topLevel, isOnlyStore);
     }
 
@@ -136,10 +147,11 @@ final class V2StoreReader {
         return checksums;
     }
 
-    /// A key that was deleted again counts too.
-    private boolean hasHiddenWrite(EtcdHttpConnection http, long index, Optional<V2Store> known)
+    /// A key that is hidden or was deleted again counts too.
+    private boolean hasAnyWrite(EtcdHttpConnection http, long index, Optional<V2Store> known)
             throws IOException, InterruptedException {
-        if (known.filter(last -> last.index() == index).isPresent()) {
+        if (known.filter(last -> last.index() == index || (last.hasKeys() && last.index() > 0 && last.index() < index))
+                .isPresent()) {
             return known.get().hasKeys();
         }
         var body = http.stream(FIRST_WRITE_PATH).body();

@@ -35,6 +35,8 @@ public enum Capability {
     }
 
     private static boolean hasReached(Version version, String release) {
-        return Version.parse(release).filter(first -> version.compareTo(first) >= 0).isPresent();
+        return Version.parse(release)
+                .filter(first -> version.compareTo(first) >= 0)
+                .isPresent();
     }
 }

@@ -24,11 +24,16 @@ public record KeptCopies(ClusterState seen) {
         return seen.aside().stream()
                 .filter(AsideCopy::stranded)
                 .map(copy -> STRANDED + copy.path() + " on " + copy.host()
-                        + (copy.revision() == 0
-                                ? " (I cannot read its revision)"
-                                : " (revision " + copy.revision() + ")")
+                        + " (" + describeStranded(copy) + ")"
                         + "; I repeat this until that directory is moved away")
                 .toList();
+    }
+
+    private String describeStranded(AsideCopy copy) {
+        if (seen.hasV2Keys()) {
+            return "it may hold v2 keys";
+        }
+        return copy.revision() == 0 ? "I cannot read its revision" : "revision " + copy.revision();
     }
 
     /// The snapshots that go beyond this revision under any cluster id, the furthest first.

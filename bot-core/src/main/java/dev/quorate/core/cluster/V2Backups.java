@@ -39,32 +39,39 @@ public record V2Backups(ClusterState seen) {
                 .toList();
     }
 
-    /// Returns the backup that the log on this host was copied from. Its ids are never those of the cluster.
-    public Optional<Backup> findRestoredOn(Address host) {
+    /// Returns when the log on this host was written by `etcdctl backup`, if that fits one of Quorate's own backups.
+    /// Its ids are never those of the cluster.
+    public Optional<Instant> findRestoredOn(Address host) {
         return seen.wal(host)
                 .filter(wal -> wal.cluster().value() == wal.member().value() + 1)
                 .map(wal -> wal.cluster().value() >>> Byte.SIZE)
                 .filter(millis -> millis < ID_TIME_RANGE)
                 .flatMap(millis -> listOwn().stream()
-                        .filter(backup -> Math.floorMod(
-                                        millis
-                                                - backup.at()
-                                                        .minus(MAX_CLOCK_SKEW)
-                                                        .toEpochMilli(),
-                                        ID_TIME_RANGE)
-                                < MAX_DELAY.toMillis())
+                        .map(backup -> backup.at().minus(MAX_CLOCK_SKEW))
+                        .flatMap(earliest -> Stream.of(Math.floorMod(millis - earliest.toEpochMilli(), ID_TIME_RANGE))
+                                .filter(delay -> delay < MAX_DELAY.toMillis())
+                                .map(earliest::plusMillis))
                         .findFirst());
+    }
+
+    /// Whether the cluster has snapshots, and keys that those lack.
+    public boolean areMissingFromSnapshots() {
+        return seen.hasV2Keys() && !seen.lacks(Capability.SNAPSHOTS);
     }
 
     /// Returns how to back up the v2 keys of etcd 3 by hand, if it has any.
     public Optional<String> adviseBackup() {
-        var directory = seen.hosts().stream()
-                .flatMap(host -> host.data().stream())
-                .map(HostView.DataDirectory::path)
+        var source = seen.hosts().stream()
+                .flatMap(host -> host.data().stream()
+                        .map(data -> data.path()
+                                + host.unit()
+                                        .flatMap(HostView.UnitFacts::walDirectory)
+                                        .map(" --wal-dir "::concat)
+                                        .orElse("")))
                 .findFirst()
                 .orElse("DATA_DIR");
-        return seen.hasV2Keys() && !seen.lacks(Capability.SNAPSHOTS)
-                ? Optional.of("To back up the v2 keys, run `ETCDCTL_API=2 etcdctl backup --data-dir " + directory
+        return areMissingFromSnapshots()
+                ? Optional.of("To back up the v2 keys, run `ETCDCTL_API=2 etcdctl backup --data-dir " + source
                         + " --backup-dir NEW_DIR` as root on a member's host, and copy NEW_DIR to another machine.")
                 : Optional.empty();
     }

@@ -90,12 +90,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "Quorate cannot reach the client ports.",
             "Do not stop any member. Repair the network path to the client ports.");
 
-    private static final String SEARCH_OR_RESTORE =
+    private static final String SEARCH_DATA =
             "First check whether the data is only in another directory, for example because data-dir was changed."
                     + " Search each host with `find / -path '*/member/snap' -not -path '/proc/*'`.\n"
                     + "If the data is in another directory, do not restore. Keep etcd stopped on that host, and correct"
-                    + " its data-dir.\n"
-                    + "Otherwise, restore";
+                    + " its data-dir.\n";
 
     private static final String NO_VOLUME_LEFT =
             "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\n"
@@ -356,7 +355,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
 
-        var searchOrRestore = isInPods() ? NO_VOLUME_LEFT : SEARCH_OR_RESTORE;
+        var searchOrRestore =
+                isInPods() ? NO_VOLUME_LEFT : SEARCH_DATA + OwnBackup.warnOfV2Keys(seen) + "Otherwise, restore";
         var restore = reach.map(one -> List.of(RebuildSource.offer(
                         (survivor.isEmpty() ? searchOrRestore : "Restore")
                                 + (one.usesLog()

@@ -44,7 +44,7 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
         return addHashes(first, Long.MAX_VALUE);
     }
 
-    /// Where the databases are equal, the hashes also cover the v2 keys. Those are not read if their store has had more
+    /// Unless the databases differ, the hashes also cover the v2 keys. Those are not read if their store has had more
     /// changes than `maxV2Index`.
     ClusterState addHashes(ClusterState first, long maxV2Index) throws InterruptedException {
         var seen = addDatabaseHashes(first);
@@ -52,21 +52,27 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
                 ? MemberData.of(seen, health)
                 : List.<MemberData>of();
         var distinct = Set.copyOf(seen.hashes().values());
-        if (members.stream().noneMatch(one -> one.v2().mayHaveKeys())
-                || distinct.size() != 1
-                || !(distinct.iterator().next() instanceof DataHash.Hashed database)) {
+        if (members.stream().noneMatch(one -> one.v2().mayHaveKeys()) || distinct.size() != 1) {
             return seen;
         }
-        var hashes = new HashMap<>(
-                V2HashReader.highestIndex(members) > maxV2Index
-                        ? forAll(
-                                members,
-                                new DataHash.Unable("it may have many v2 keys, which I read only at the end of a plan"))
-                        : new V2HashReader(etcd).readHashes(members));
-        hashes.replaceAll((_, v2) -> v2 instanceof DataHash.Hashed(_, _, var hash)
+        var tooMany = new DataHash.Unable("it may have many v2 keys, which I read only at the end of a plan");
+        var v2 = V2HashReader.highestIndex(members) > maxV2Index
+                ? forAll(members, tooMany)
+                : new V2HashReader(etcd).readHashes(members);
+        if (distinct.iterator().next() instanceof DataHash.Hashed database) {
+            return seen.with(combine(database, v2));
+        }
+        // Where the databases cannot be hashed, the v2 keys can still show a difference.
+        var alone = combine(new DataHash.Hashed(members.getFirst().later(), 0, 0), v2);
+        return Set.copyOf(alone.values()).size() > 1 ? seen.with(alone) : seen;
+    }
+
+    private static Map<MemberId, DataHash> combine(DataHash.Hashed database, Map<MemberId, DataHash> v2) {
+        var hashes = new HashMap<>(v2);
+        hashes.replaceAll((_, read) -> read instanceof DataHash.Hashed(_, _, var hash)
                 ? new DataHash.Hashed(database.revision(), database.compactRevision(), database.hash() ^ hash)
-                : v2);
-        return seen.with(hashes);
+                : read);
+        return hashes;
     }
 
     static Map<MemberId, DataHash> forAll(List<MemberData> members, DataHash hash) {

@@ -49,9 +49,7 @@ record KeyComparer(EtcdReader etcd) {
 
     ClusterState addOwnKeys(ClusterState seen) throws InterruptedException {
         if (!(seen.health() instanceof ClusterHealth.Clear health
-                        && DataComparison.of(seen, health) instanceof DataComparison.Different different)
-                // The database cannot show that the other side has all v2 keys.
-                || seen.hasV2Keys()) {
+                && DataComparison.of(seen, health) instanceof DataComparison.Different different)) {
             return seen;
         }
         var sources = different.groups().stream()
@@ -71,6 +69,8 @@ record KeyComparer(EtcdReader etcd) {
                 different.groups().get(at).members().forEach(member -> found.put(member.id(), own));
             }
         }
+        // The databases cannot show that a side has no v2 key of its own.
+        found.values().removeIf(own -> own.isNone() && seen.hasV2Keys());
         return seen.with(seen.exam().withOwnKeys(found));
     }
 

@@ -39,8 +39,8 @@ class V2BackupsTest {
     @Test
     void the_new_ids_of_its_own_backup_are_accepted() {
         var seen = observe(BACKUP_MEMBER, BACKUP_MEMBER + 1, "member", NAME, NAME + ".sha256");
-        assertThat(new V2Backups(seen).findRestoredOn(HOST).map(V2Backups.Backup::words))
-                .contains("/var/lib/etcd2/" + NAME + " on 10.0.1.2");
+        assertThat(new V2Backups(seen).findRestoredOn(HOST).orElseThrow())
+                .isBetween(Instant.parse("2027-01-03T11:37:31Z"), Instant.parse("2027-01-03T11:37:32Z"));
         assertThat(ClusterIdGuard.findRefusal(seen)).isEmpty();
     }
 

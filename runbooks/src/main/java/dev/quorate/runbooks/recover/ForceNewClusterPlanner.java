@@ -275,9 +275,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .findRestoredOn(chosenHost())
                 .filter(_ ->
                         !cluster.seen().lineage().had().contains(chosen.log().cluster()))
-                .ifPresent(backup -> remarks.add(
+                .ifPresent(made -> remarks.add(
                         Remark.Kind.FROM_BACKUP,
-                        "The data on " + chosenHost() + " is the backup of " + Utc.day(backup.at())
+                        "The data on " + chosenHost() + " is a backup from " + Utc.day(made)
                                 + ". The cluster gets its id, " + chosen.log().cluster() + "."));
         remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)

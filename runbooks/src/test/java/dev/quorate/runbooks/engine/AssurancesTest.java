@@ -2,10 +2,15 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
@@ -70,14 +75,28 @@ final class AssurancesTest {
     }
 
     @Test
-    void the_writes_of_a_stopped_etcd_2_are_not_called_safe() throws InterruptedException {
+    void the_writes_of_a_stopped_etcd_2_are_not_called_safe_if_no_other_log_shows_them() throws InterruptedException {
         try (var bot = startWithEtcd2()) {
+            bot.entries =
+                    cluster -> List.of(new TestCluster(cluster.inventory(), cluster.etcd(), new ForwardingHosts() {
+                        @Override
+                        public HostPort hosts() {
+                            return bot.interceptor;
+                        }
+
+                        @Override
+                        public Shared hasWalEntry(
+                                Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+                            return Shared.UNKNOWN;
+                        }
+                    }));
+            bot.dieAndReturn();
             bot.answer("alice", "health");
             bot.cluster.kill(2);
 
             assertThat(bot.answer("alice", "health")).contains("I have not checked for lost writes.");
             assertThat(bot.answer("alice", REPLACE))
-                    .contains("I could not compare its writes")
+                    .contains("I could not compare its writes", "I cannot confirm that the cluster has the last writes")
                     .doesNotContain("has all of its writes", "loses no data", "keeps its data");
         }
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.database.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// Follows a log's records and finds requests of the v2 API. They show that a member has data without a revision.
@@ -52,7 +53,8 @@ final class V2RequestFinder {
     V2Writes toWrites(boolean isWhole, boolean hasDatabase, boolean hasSnapshot) {
         var isUnwritten = isWhole && (hasDatabase || !(hasSnapshot || hasV3Write));
         var presence = hasKeys ? DataPresence.V2_KEYS : isUnwritten ? DataPresence.NONE : DataPresence.UNKNOWN;
-        return new V2Writes(presence, writes.findEnds(), Shared.UNKNOWN);
+        // A v2 write must not vouch for later v3 writes that cannot be compared.
+        return new V2Writes(presence, hasV3Write && !hasDatabase ? List.of() : writes.findEnds(), Shared.UNKNOWN);
     }
 
     static boolean isKeyWrite(ProtobufFields entry) {

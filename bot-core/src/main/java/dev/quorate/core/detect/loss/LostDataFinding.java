@@ -200,7 +200,7 @@ record LostDataFinding(Copies copies, Sighting then) {
                 backup.isPresent()
                         ? "Do you want to go back to my last backup?"
                         : "Do you have a backup of your own with the missing data?",
-                OwnBackup.adviseRestore("", seen()),
+                OwnBackup.adviseRestore(OwnBackup.warnOfV2Keys(seen()), seen()),
                 List.of(new Cure.Command(
                         "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
     }
@@ -210,7 +210,11 @@ record LostDataFinding(Copies copies, Sighting then) {
     }
 
     private boolean hasLostOnlyV2Keys() {
-        return Copy.of(then, seen().lineage()).hasOnlyV2Keys();
+        var hasAllV3Keys = openBreak()
+                .filter(open -> open.fork().lastShared() >= then.revision())
+                .isPresent();
+        return Copy.of(then, seen().lineage()).hasOnlyV2Keys()
+                || (hasAllV3Keys && seen().lineage().v2().hasKeys());
     }
 
     private boolean hasOtherId() {

@@ -16,7 +16,20 @@ import java.util.Optional;
 /// How a snapshot file that another tool has made gets to the bot, which then restores it as one of its own. A backup
 /// of etcd 2 stays on a host, and a recovery starts from it there.
 public final class OwnBackup {
+    private static final String V2_RESTORE_BY_HAND =
+            "If you have one from `etcdctl backup`, stop etcd on one host, and move its `member` directory aside. Put"
+                    + " the backup's `member` directory there, with the same owner. Then ask `recover cluster from`,"
+                    + " followed by the address of that host.";
+
     private OwnBackup() {}
+
+    /// Returns a paragraph to put before the advice of a restore, if that would lack the cluster's v2 keys.
+    public static String warnOfV2Keys(ClusterState seen) {
+        return new V2Backups(seen).areMissingFromSnapshots()
+                ? "No snapshot has the v2 keys, so they need a backup of their own, which has no v3 keys. "
+                        + V2_RESTORE_BY_HAND + "\n"
+                : "";
+    }
 
     /// Says how to go back to the newest backup of etcd 2. `lead` says why, in whole sentences.
     public static List<Cure> adviseV2Restore(String lead, ClusterState seen) {
@@ -25,12 +38,8 @@ public final class OwnBackup {
                 .flatMap(backup -> DataMove.findFocus(backup.host(), seen))
                 .orElse(null);
         if (newest == null || focus == null) {
-            return List.of(new Cure.ByHand((lead + " I see no backup of mine on the hosts. If you have one from"
-                            + " `etcdctl backup`, stop etcd on one host, and move its `member`"
-                            + " directory aside. Put the backup's `member` directory there, with"
-                            + " the same owner. Then ask `recover cluster from`, followed by the"
-                            + " address of that host.")
-                    .strip()));
+            return List.of(
+                    new Cure.ByHand((lead + " I see no backup of mine on the hosts. " + V2_RESTORE_BY_HAND).strip()));
         }
         var host = newest.host();
         var lines = new ArrayList<String>();

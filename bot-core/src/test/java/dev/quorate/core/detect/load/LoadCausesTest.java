@@ -39,9 +39,11 @@ final class LoadCausesTest {
         var sample = Metrics.parse(Scene.AT, Ward.resource("metrics/" + version + ".txt"))
                 .orElseThrow();
 
-        // etcd lists no failed sends before there is one.
+        // etcd lists no failed sends before there is one. OldReleasesTest reads the metrics of the v2 API.
+        var unlisted = EnumSet.of(
+                Metric.SEND_FAILURES, Metric.V2_PUTS, Metric.V2_POSTS, Metric.V2_DELETES, Metric.V2_WATCHERS);
         assertThat(sample.values().keySet().stream().map(Metrics.Series::metric))
-                .containsAll(EnumSet.complementOf(EnumSet.of(Metric.SEND_FAILURES)));
+                .containsAll(EnumSet.complementOf(unlisted));
         assertThat(sample.of(Metric.QUOTA)).contains(2L << 30);
         assertThat(sample.of(Metric.CLUSTER_VERSION))
                 .contains((long) Version.parse(version).orElseThrow().minor());
