@@ -129,7 +129,8 @@ record EndpointVitalsReader(
 
     private EtcdHttpConnection connect(Url endpoint, Duration within) {
         if (idle.isPresent()) {
-            return EtcdHttpConnection.reuse(endpoint, trust, access.tunnel().orElseThrow(), idle.get(), within);
+            return EtcdHttpConnection.reuse(
+                    endpoint, trust, access.tunnel().orElseThrow(), Optional.empty(), idle.get(), within);
         }
         return EtcdHttpConnection.open(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within);
     }

@@ -54,7 +54,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     public EtcdApiRouter(EtcdAccess access, Clock clock) {
         grpc = new GrpcEtcd(access, clock);
-        http = new HttpEtcd(access, clock);
+        http = new HttpEtcd(access, clock, grpc.idleSockets());
         tunnel = access.tunnel();
         credentials = access.remote();
         this.clock = clock;

@@ -49,6 +49,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final SnapshotDirectory snapshotDirectory;
     private final AuthTokens authTokens;
     private final SnapshotLoginVerifier snapshotLogins;
+    private final Optional<IdleSockets> idleSockets;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         executor = new DeadlineExecutor("etcd-", clock);
@@ -63,6 +64,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
         rootCheck = new RootRoleProbe(authTokens);
         var contents = new KeyspaceReader(dialer, authTokens, access.snapshotDirectory());
+        idleSockets = dialer.isCostlyToDial() ? Optional.of(new IdleSockets()) : Optional.empty();
         vitalsReader = new EndpointVitalsReader(
                 access,
                 contextCache,
@@ -71,8 +73,13 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
                 executor,
                 clock,
                 new AtomicReference<>(Optional.empty()),
-                dialer.isCostlyToDial() ? Optional.of(new IdleSockets()) : Optional.empty());
+                idleSockets);
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
+    }
+
+    /// The connections that reads over HTTP share. Empty unless the tunnel is costly to open.
+    Optional<IdleSockets> idleSockets() {
+        return idleSockets;
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
@@ -38,13 +39,17 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final DeadlineExecutor executor;
     private final V2StoreReader storeReader;
 
-    HttpEtcd(EtcdAccess access, Clock clock) {
+    HttpEtcd(EtcdAccess access, Clock clock, Optional<IdleSockets> idle) {
         this.clock = clock;
         login = access.login();
         tunnel = access.tunnel();
         contextCache = new TlsContextCache(access.tls());
         executor = new DeadlineExecutor("etcd-v2-", clock);
-        storeReader = new V2StoreReader(executor, this::connect);
+        storeReader = new V2StoreReader(
+                executor,
+                (endpoint, deadline) -> idle.map(sockets -> EtcdHttpConnection.reuse(
+                                endpoint, contextCache, tunnel.orElseThrow(), login, sockets, deadline))
+                        .orElseGet(() -> connect(endpoint, deadline)));
     }
 
     /// Returns the endpoint's version. Empty if no etcd reports one in time.

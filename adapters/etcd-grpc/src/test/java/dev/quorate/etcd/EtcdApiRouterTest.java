@@ -175,7 +175,7 @@ final class EtcdApiRouterTest {
     void a_proxy_of_that_age_is_no_member_whoever_it_asks() {
         var proxy = cluster.proxy();
         Listening.await(proxy);
-        try (var http = new HttpEtcd(access(Optional.empty()), clock)) {
+        try (var http = new HttpEtcd(access(Optional.empty()), clock, Optional.empty())) {
             assertThat(http.observe(proxy, Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,

@@ -160,7 +160,9 @@ final class GlanceTest {
                 proxy.becomes(Condition.OPEN);
                 awaitRead(way);
             }
-            assertThat(proxy.connections()).as("one is for the login").isEqualTo(2);
+            assertThat(proxy.connections())
+                    .as("one is for the login, and one asks for v2 keys after each silence")
+                    .isEqualTo(4);
         }
     }
 
@@ -191,7 +193,7 @@ final class GlanceTest {
             assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
 
-        assertThat(tunnel.sockets).hasSize(connections);
+        assertThat(tunnel.sockets).as("one more finds that the v2 API is off").hasSize(connections + 1);
         Await.value(
                 "all are closed",
                 () -> Optional.of(tunnel.sockets).filter(all -> all.stream().allMatch(Socket::isClosed)));

@@ -43,7 +43,8 @@ final class HttpEtcdTest extends EtcdV2Contract {
         etcd = new HttpEtcd(
                 new EtcdAccess(
                         Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
-                clock);
+                clock,
+                Optional.empty());
     }
 
     @AfterEach

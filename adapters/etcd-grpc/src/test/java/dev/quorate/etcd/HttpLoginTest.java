@@ -99,7 +99,9 @@ final class HttpLoginTest {
 
     private HttpEtcd as(Optional<EtcdAccess.Login> login) {
         return new HttpEtcd(
-                new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")), clock);
+                new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")),
+                clock,
+                Optional.empty());
     }
 
     private void put(String what, String json) throws IOException, InterruptedException {

@@ -53,9 +53,14 @@ public final class EtcdHttpConnection implements AutoCloseable {
 
     /// Only for requests that change nothing: one is sent again if the connection from `idle` turns out to be broken.
     public static EtcdHttpConnection reuse(
-            Url endpoint, TlsContextCache contextCache, SshTunnelPort tunnel, IdleSockets idle, Duration within) {
+            Url endpoint,
+            TlsContextCache contextCache,
+            SshTunnelPort tunnel,
+            Optional<EtcdAccess.Login> login,
+            IdleSockets idle,
+            Duration within) {
         var transport = new TunneledHttpTransport(tunnel, endpoint, findTls(endpoint, contextCache), Optional.of(idle));
-        return new EtcdHttpConnection(transport, endpoint, Optional.empty(), within);
+        return new EtcdHttpConnection(transport, endpoint, login.map(EtcdHttpConnection::basicAuthHeader), within);
     }
 
     private static Optional<SSLContext> findTls(Url endpoint, TlsContextCache contextCache) {
