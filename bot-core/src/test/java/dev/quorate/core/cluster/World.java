@@ -32,6 +32,8 @@ record World(
         static final List<Release> ALL = List.of(
                 release("2.2.5", false),
                 release("2.3.8", false),
+                release("3.2.21", false),
+                release("3.3.11", false),
                 release("3.4.0", false),
                 release("3.4.23", false),
                 release("3.4.45", false),
@@ -45,9 +47,17 @@ record World(
                 release("3.6.14", true),
                 release("3.7.1", true));
 
-        /// etcd 2 has no learners, no server-side check and no call that moves the leadership.
+        /// etcd 2 has no server-side check.
         boolean old() {
             return version.major() == 2;
+        }
+
+        boolean movesLeader() {
+            return !old() && version.minor() >= 3;
+        }
+
+        boolean hasLearners() {
+            return !old() && version.minor() >= 4;
         }
 
         private static Release release(String version, boolean lenient) {
@@ -130,9 +140,9 @@ record World(
         };
     }
 
-    /// On etcd 2 the leader may be stopped, because nothing else makes another member lead.
+    /// Before etcd 3.3 the leader may be stopped, because nothing else makes another member lead.
     private boolean isStopOfOld(Change change) {
-        return change instanceof Change.Stop && isOld();
+        return change instanceof Change.Stop && !answering().allMatch(Release::movesLeader);
     }
 
     private boolean isOld() {
@@ -204,13 +214,14 @@ record World(
     boolean etcdTakes(Change change) {
         return switch (change) {
             case Change.AddLearner _ ->
-                learners == 0 && isConnected() && answering().noneMatch(Release::old);
+                learners == 0 && isConnected() && answering().allMatch(Release::hasLearners);
             case Change.AddVoter _ ->
                 isOld() || (isConnected() && (isAlone() || carries(voters | 1 << NEW_MEMBER, published)));
             case Change.RemoveMember(var id) -> isOld() || (learners & bit(id)) != 0 || letsGo(bit(id));
             case Change.Promote(var url) ->
                 (learners & healthy & bit(url)) != 0 && carries(voters | bit(url), published | bit(url));
-            case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _, Change.MoveLeader _ -> true;
+            case Change.MoveLeader _ -> answering().allMatch(Release::movesLeader);
+            case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _ -> true;
         };
     }
 
