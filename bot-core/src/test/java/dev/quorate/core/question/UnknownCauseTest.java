@@ -2,18 +2,23 @@ package dev.quorate.core.question;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,35 @@ class UnknownCauseTest {
                 .doesNotContain("I do not know why");
     }
 
+    /// As seen on etcd 2.3.8, after two members came back with empty disks.
+    @Test
+    void no_loss_is_accepted_while_such_a_member_runs_with_the_lost_data() {
+        assertThat(afterLoss(5000))
+                .contains("The cluster has lost data", "stop member 10.0.1.2")
+                .doesNotContain("If not:");
+        assertThat(afterLoss(20))
+                .contains("The cluster has lost data", "If not:")
+                .doesNotContain("runs with data");
+    }
+
+    private static String afterLoss(long ownRevision) {
+        var lost = new Sighting(Scene.CLUSTER, 5000, 5010, Scene.AT.minusSeconds(120));
+        var found = new Sighting(Scene.CLUSTER, 25, 30, Scene.AT.minusSeconds(60));
+        var open = new HistoryBreak(
+                lost,
+                found,
+                found.at(),
+                HistoryBreak.Sign.LOWER_REVISION,
+                new HistoryBreak.Fork(0, 26, lost.at()),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Map.of());
+        var seen = ignoringLeader(30, ownRevision);
+        return diagnose(seen.with(seen.lineage().with(new Continuity.Broken(open))));
+    }
+
     @Test
     void without_a_login_it_says_what_one_would_add() {
         var seen = Scene.of(3)
@@ -93,7 +127,11 @@ class UnknownCauseTest {
     }
 
     private static String withOlderTerm(long applied) {
-        var seen = Scene.of(3)
+        return diagnose(ignoringLeader(applied, 20));
+    }
+
+    private static ClusterState ignoringLeader(long applied, long revision) {
+        return Scene.of(3)
                 .status(
                         2,
                         was -> new EndpointView.Status(
@@ -107,9 +145,12 @@ class UnknownCauseTest {
                                 was.dbBytes(),
                                 was.dbInUseBytes(),
                                 false,
-                                20))
+                                revision))
                 .reading(2, new EndpointView.NotCurrent("its read timed out"))
                 .state();
+    }
+
+    private static String diagnose(ClusterState seen) {
         return new DiagnoseQuestion()
                 .answer(Optional.empty(), seen, Planner.NONE)
                 .text();

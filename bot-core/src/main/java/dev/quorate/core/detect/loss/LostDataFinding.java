@@ -7,9 +7,11 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.facts.AbsentHostCures;
@@ -144,6 +146,13 @@ record LostDataFinding(Copies copies, Sighting then) {
         if (!unread.isEmpty() && copies.unique().isEmpty()) {
             return source.adviseUnread(unread.getFirst());
         }
+        var stops = adviseStoppingSurvivors();
+        if (!stops.isEmpty() && copies.unique().isEmpty()) {
+            return Stream.concat(
+                            stops.stream(),
+                            Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)))
+                    .toList();
+        }
         // Revisions do not rank the data of several losses.
         var furthest = findSnapshotsAhead().stream()
                 .findFirst()
@@ -169,6 +178,21 @@ record LostDataFinding(Copies copies, Sighting then) {
         return away.isEmpty() || cures.isEmpty()
                 ? cures
                 : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
+    }
+
+    /// A member that runs with the lost data does not follow the others, and its files can be read only once it stops.
+    private List<Cure> adviseStoppingSurvivors() {
+        return copies.cluster().downVoters().stream()
+                .map(Member::address)
+                .filter(host -> Copy.on(host, seen())
+                        .filter(copy -> copy.source() == Copy.Source.STATUS && copy.timeline() == Copy.Timeline.LOST)
+                        .isPresent())
+                .flatMap(host -> new StopAdvice(host, seen())
+                                .unlessStopped(host
+                                        + " runs with data from before the loss. Stop etcd there, so that I"
+                                        + " can read it. The others keep their quorum.")
+                                .stream())
+                .toList();
     }
 
     private Cure adviseRestore(Snapshot snapshot) {
