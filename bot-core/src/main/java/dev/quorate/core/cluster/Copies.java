@@ -117,6 +117,17 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 .toList();
     }
 
+    /// Returns the members that answer with data from before a loss, and do not follow the others. Their files can be
+    /// compared only once etcd has stopped.
+    public List<Address> runningWithLostData() {
+        return cluster.downVoters().stream()
+                .map(Member::address)
+                .filter(host -> Copy.on(host, seen)
+                        .filter(copy -> copy.source() == Copy.Source.STATUS && copy.timeline() == Copy.Timeline.LOST)
+                        .isPresent())
+                .toList();
+    }
+
     /// Whether the host's own history is the short one of a second cluster with the same id, which hosts with empty
     /// disks have founded while this one kept its data. Its log has the id of a founder that this cluster has
     /// since removed, and is younger than a healthy member's.

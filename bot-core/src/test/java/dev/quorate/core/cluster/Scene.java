@@ -30,6 +30,7 @@ public final class Scene {
     private List<Snapshot> snapshots = List.of();
     private Examination exam = Examination.NONE;
     private ChangeLogState changeLog = ChangeLogState.OFF;
+    private Lineage lineage = Lineage.UNKNOWN;
     private boolean secure;
     private int leader = 1;
     private long term = 7;
@@ -202,7 +203,46 @@ public final class Scene {
                         hosts.values().stream().map(SceneHost::view).toList(),
                         snapshots)
                 .with(exam)
+                .with(lineage)
                 .with(SnapshotScheduleState.UNKNOWN.with(changeLog));
+    }
+
+    /// A minute ago the bot found that the cluster had fallen from this revision to 25.
+    public Scene lostDataAt(long had) {
+        var lost = new Sighting(CLUSTER, had, had + 10, AT.minusSeconds(120));
+        var found = new Sighting(CLUSTER, 25, 30, AT.minusSeconds(60));
+        var fork = new HistoryBreak.Fork(0, 26, lost.at());
+        lineage = lineage.with(new Continuity.Broken(new HistoryBreak(
+                lost,
+                found,
+                found.at(),
+                HistoryBreak.Sign.LOWER_REVISION,
+                fork,
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Map.of())));
+        return this;
+    }
+
+    /// The member names the leader, but stays in an older term, with a log that ends at index 30.
+    public Scene ignoresLeader(int number, long applied, long ownRevision) {
+        return status(
+                        number,
+                        was -> new EndpointView.Status(
+                                was.clusterId(),
+                                was.memberId(),
+                                was.version(),
+                                was.leader(),
+                                6,
+                                30,
+                                applied,
+                                was.dbBytes(),
+                                was.dbInUseBytes(),
+                                false,
+                                ownRevision))
+                .reading(number, new EndpointView.NotCurrent("its read timed out"));
     }
 
     public Scene changeLog(ChangeLogState known) {

@@ -2,23 +2,18 @@ package dev.quorate.core.question;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,30 +65,12 @@ class UnknownCauseTest {
     /// As seen on etcd 2.3.8, after two members came back with empty disks.
     @Test
     void no_loss_is_accepted_while_such_a_member_runs_with_the_lost_data() {
-        assertThat(afterLoss(5000))
+        assertThat(diagnose(Scene.of(3).lostDataAt(5000).ignoresLeader(2, 30, 5000)))
                 .contains("The cluster has lost data", "stop member 10.0.1.2")
                 .doesNotContain("If not:");
-        assertThat(afterLoss(20))
+        assertThat(diagnose(Scene.of(3).lostDataAt(5000).ignoresLeader(2, 30, 20)))
                 .contains("The cluster has lost data", "If not:")
                 .doesNotContain("runs with data");
-    }
-
-    private static String afterLoss(long ownRevision) {
-        var lost = new Sighting(Scene.CLUSTER, 5000, 5010, Scene.AT.minusSeconds(120));
-        var found = new Sighting(Scene.CLUSTER, 25, 30, Scene.AT.minusSeconds(60));
-        var open = new HistoryBreak(
-                lost,
-                found,
-                found.at(),
-                HistoryBreak.Sign.LOWER_REVISION,
-                new HistoryBreak.Fork(0, 26, lost.at()),
-                Set.of(),
-                Set.of(),
-                Map.of(),
-                Map.of(),
-                Map.of());
-        var seen = ignoringLeader(30, ownRevision);
-        return diagnose(seen.with(seen.lineage().with(new Continuity.Broken(open))));
     }
 
     @Test
@@ -127,32 +104,12 @@ class UnknownCauseTest {
     }
 
     private static String withOlderTerm(long applied) {
-        return diagnose(ignoringLeader(applied, 20));
+        return diagnose(Scene.of(3).ignoresLeader(2, applied, 20));
     }
 
-    private static ClusterState ignoringLeader(long applied, long revision) {
-        return Scene.of(3)
-                .status(
-                        2,
-                        was -> new EndpointView.Status(
-                                was.clusterId(),
-                                was.memberId(),
-                                was.version(),
-                                was.leader(),
-                                6,
-                                30,
-                                applied,
-                                was.dbBytes(),
-                                was.dbInUseBytes(),
-                                false,
-                                revision))
-                .reading(2, new EndpointView.NotCurrent("its read timed out"))
-                .state();
-    }
-
-    private static String diagnose(ClusterState seen) {
+    private static String diagnose(Scene scene) {
         return new DiagnoseQuestion()
-                .answer(Optional.empty(), seen, Planner.NONE)
+                .answer(Optional.empty(), scene.state(), Planner.NONE)
                 .text();
     }
 

@@ -44,6 +44,13 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                     host + " has v2 keys that the other members have lost.",
                     copies.rescueRemedy(host)));
         }
+        if (copies.runningWithLostData().contains(host)) {
+            return Optional.of(refusals.refuse(
+                    RefusalCode.DATA_AT_RISK,
+                    host + " runs with data from before the cluster lost its own.",
+                    new StopAdvice(host, now.seen())
+                            .remedy("Stop etcd there, so that `diagnose` can read that data.")));
+        }
         if (copies.standing(host) instanceof Copies.Unsure) {
             return Optional.of(refuseIncomparableData(copies, host));
         }

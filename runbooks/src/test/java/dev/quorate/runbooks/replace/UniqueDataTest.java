@@ -54,6 +54,15 @@ class UniqueDataTest {
                 .isEqualTo("I did not plan to remove 10.0.1.1. " + WHY + " " + INSTEAD);
     }
 
+    @Test
+    void nor_is_it_replaced_while_it_runs_and_ignores_the_leader() {
+        var scene = Scene.of(3).lostDataAt(5000).ignoresLeader(2, 30, 5000);
+        assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
+                        .refusal()
+                        .text())
+                .contains("10.0.1.2 runs with data from before the cluster lost its own.", "`stop member 10.0.1.2`");
+    }
+
     /// A member that was thrown out, on a host that is to join again.
     @Test
     void a_host_with_such_data_does_not_join() {

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -180,13 +179,8 @@ record LostDataFinding(Copies copies, Sighting then) {
                 : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
     }
 
-    /// A member that runs with the lost data does not follow the others, and its files can be read only once it stops.
     private List<Cure> adviseStoppingSurvivors() {
-        return copies.cluster().downVoters().stream()
-                .map(Member::address)
-                .filter(host -> Copy.on(host, seen())
-                        .filter(copy -> copy.source() == Copy.Source.STATUS && copy.timeline() == Copy.Timeline.LOST)
-                        .isPresent())
+        return copies.runningWithLostData().stream()
                 .flatMap(host -> new StopAdvice(host, seen())
                                 .unlessStopped(host
                                         + " runs with data from before the loss. Stop etcd there, so that I"
