@@ -147,7 +147,7 @@ final class V2StoreReader {
         return checksums;
     }
 
-    /// A key that is hidden or was deleted again counts too.
+    /// A key that is hidden or was deleted again counts too, if the watch reports it within `FIRST_WRITE_TIME`.
     private boolean hasAnyWrite(EtcdHttpConnection http, long index, Optional<V2Store> known)
             throws IOException, InterruptedException {
         if (known.filter(last -> last.index() == index || (last.hasKeys() && last.index() > 0 && last.index() < index))

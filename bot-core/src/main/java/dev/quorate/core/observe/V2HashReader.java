@@ -17,7 +17,7 @@ record V2HashReader(EtcdReader etcd) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final int MAX_TRIES = 4;
 
-    /// Hashes in the result are equal if and only if the keys are.
+    /// Hashes in the result differ only if the members do, and never because clients wrote in between.
     Map<MemberId, DataHash> readHashes(List<MemberData> members) throws InterruptedException {
         var upTo = highestIndex(members);
         if (upTo == 0) {
