@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /// The members' database files: what fills them, and how compacting and defragmenting change that. As in etcd, a
 /// defragmentation outlasts its caller, and its member keeps voting. Guarded by its cluster.
@@ -34,6 +35,8 @@ class SimulatedDatabaseFiles {
     List<Clients.PatroniScope> patroniScopes = List.of();
     Duration defragPause = Duration.ZERO;
     int mostBlocked;
+    /// Counts the keys up to a change.
+    ToLongFunction<SimulatedRevision> keyCounter = change -> change.keyCount;
 
     private final Map<Address, Duration> blockedUntil = new HashMap<>();
 
@@ -75,9 +78,10 @@ class SimulatedDatabaseFiles {
                 dataOn(host)
                         .filter(_ -> parts.contains(Vitals.Part.KEY_HISTORY))
                         .map(data -> KeyHistory.read(
-                                new KeyCount(data.revision, data.newestChange.keyCount),
+                                new KeyCount(data.revision, keyCounter.applyAsLong(data.newestChange)),
                                 data.compactRevision,
-                                revision -> OptionalLong.of(data.newestChange.atRevision(revision).keyCount))),
+                                revision -> OptionalLong.of(
+                                        keyCounter.applyAsLong(data.newestChange.atRevision(revision))))),
                 parts.contains(Vitals.Part.CLIENTS)
                         ? Optional.of(new Clients(holdsKubernetes, patroniScopes, false))
                         : Optional.empty());

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// One host of the rehearsal: a unit with drop-ins that systemd has or has not read, a data directory, and
 /// perhaps an etcd in it. Guarded by its cluster. Tests extend it for other installations.
@@ -50,6 +51,7 @@ class SimulatedHost {
     Version installedVersion;
     Version runningVersion;
     boolean enablesV2;
+    Function<SimulatedMemberData, DatabaseEnd> databaseReader = SimulatedMemberData::readDatabase;
 
     final SimulatedInstallation installation;
     final Address address;
@@ -306,7 +308,7 @@ class SimulatedHost {
 
     Optional<DatabaseEnd> readDatabase(SimulatedMemberData own) {
         return runningVersion.has(Capability.SNAPSHOTS)
-                ? Optional.of((enablesV2 ? own.withoutKeys() : own).readDatabase())
+                ? Optional.of(databaseReader.apply(enablesV2 ? own.withoutKeys() : own))
                 : Optional.empty();
     }
 

@@ -31,7 +31,7 @@ final class SimulatedVitals {
         Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
         var metrics = answering
                 .filter(_ -> parts.contains(Vitals.Part.METRICS))
-                .map(one -> metrics(one.data, databases.quotaOf(one), blocked, now));
+                .map(one -> metrics(one, databases, blocked, now));
         var contents = answering.isPresent() && !blocked
                 ? databases.readContents(endpoint.address(), parts)
                 : Contents.UNKNOWN;
@@ -43,18 +43,20 @@ final class SimulatedVitals {
                 .holding(contents);
     }
 
-    private static Metrics metrics(SimulatedMemberData data, long quota, boolean blocked, Instant now) {
+    private static Metrics metrics(
+            SimulatedMember member, SimulatedDatabaseFiles databases, boolean blocked, Instant now) {
+        var data = member.data;
 
         var values = new HashMap<Metrics.Series, Double>();
         BiConsumer<Metric, Long> put = (metric, value) ->
                 values.put(new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value);
-        put.accept(Metric.QUOTA, quota);
+        put.accept(Metric.QUOTA, databases.quotaOf(member));
         put.accept(Metric.DEFRAGMENTING, blocked ? 1L : 0L);
         put.accept(Metric.COMMITTED, data.index);
         put.accept(Metric.APPLIED, data.index);
         put.accept(Metric.WAL_FSYNC, data.index);
         put.accept(Metric.REVISION, data.revision);
-        put.accept(Metric.KEYS, data.newestChange.keyCount);
+        put.accept(Metric.KEYS, databases.keyCounter.applyAsLong(data.newestChange));
         put.accept(Metric.LEADER_CHANGES, 1L);
         put.accept(Metric.OPEN_FILES, 32L);
         put.accept(Metric.MOST_FILES, 65_536L);

@@ -143,17 +143,20 @@ public final class SimulatedMachines {
 
     /// Gives each member the leader's data under a new cluster id, as a restore by hand with another token does.
     public void restoreByHand() {
-        var source = world.leader().orElseThrow().data;
+        restoreByHand(new SimulatedCopy(world.leader().orElseThrow().data), "by-hand");
+    }
+
+    public void restoreByHand(SimulatedCopy source, String token) {
         var members = world.hosts.subList(0, world.endpoints().size());
         var list = members.stream()
                 .map(host -> host.machineId + "=" + host.peerUrl())
                 .collect(Collectors.joining(","));
         IntStream.rangeClosed(1, members.size()).forEach(cluster::kill);
         for (var host : members) {
-            var data = SimulatedMemberData.bootstrap("by-hand", list, host.machineId, clock.now())
+            var data = SimulatedMemberData.bootstrap(token, list, host.machineId, clock.now())
                     .orElseThrow();
             data.newestChange = source.newestChange.withoutRaftEntry();
-            data.revision = source.revision;
+            data.revision = source.revision();
             host.data = Optional.of(data);
         }
         IntStream.rangeClosed(1, members.size()).forEach(cluster::revive);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Injects and mends the faults of a night, and shows the judge the stage before and after each.
-final class Faults {
+final class Faults implements Runs.Bystander {
     private final Stage stage;
     private final Room room;
     private final Judge judge;
@@ -37,7 +37,8 @@ final class Faults {
     }
 
     /// From now on, what changes between two faults is the doing of this plan.
-    void beginRun(Line plan) {
+    @Override
+    public void beginRun(Line plan) {
         inspect();
         running = Optional.of(gone.map(hosts -> judge.readAdvised(plan.remarks(), hosts))
                 .orElseGet(() -> judge.read(plan.remarks())));
@@ -48,13 +49,15 @@ final class Faults {
         gone = Optional.of(goneForGood);
     }
 
-    void endRun() {
+    @Override
+    public void endRun() {
         inspect();
         running = Optional.empty();
     }
 
     /// Injects the faults of this moment. During a run, those up to this percentage of its steps.
-    void strike(Moment moment, int percent) {
+    @Override
+    public void strike(Moment moment, int percent) {
         strike(timed -> timed.moment() == moment && timed.percent() <= percent, moment);
     }
 
@@ -85,11 +88,13 @@ final class Faults {
         return hasLanded;
     }
 
-    boolean isBotDiskFull() {
+    @Override
+    public boolean isBotDiskFull() {
         return lasting.stream().anyMatch(fault -> fault.kind().hitsBot());
     }
 
-    void mendBot() {
+    @Override
+    public void mendBot() {
         // A bot that has its disk again may act at once.
         mend(fault -> fault.kind().hitsBot(), () -> judge(running));
     }
@@ -147,7 +152,8 @@ final class Faults {
     }
 
     /// What changes while a run only waits is a late effect of a fault.
-    void inspect() {
+    @Override
+    public void inspect() {
         var hasActed = room.hasBotActed();
         judge(running.filter(_ -> hasActed || !isAfterFault));
         isAfterFault &= !hasActed;

@@ -5,6 +5,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.Inventory;
@@ -14,6 +15,9 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.simulation.SeededScheduler;
 import dev.quorate.runbooks.stage.TestBot;
@@ -30,8 +34,12 @@ import java.util.function.Consumer;
 final class MemoryBot implements ChatPort.Live {
     static final String THREAD = "night";
     static final String WATCH = "watch";
+    static final String SNAPSHOTS = "snapshots";
 
     private static final String ROOM = "console:ops";
+    /// The thread of what the bot says unasked about its snapshots.
+    private static final String ANNOUNCEMENT = "announcement";
+
     private static final int BRIEF = 8;
 
     private final SeededScheduler scheduler = new SeededScheduler();
@@ -39,9 +47,11 @@ final class MemoryBot implements ChatPort.Live {
     private final Optional<Clock> watching;
     private final Consumer<Line> room;
     private final Set<String> shownCards = new HashSet<>();
+    private Optional<SnapshotScheduler> snapshots = Optional.empty();
 
     MemoryBot(
             SimulatedCluster cluster,
+            EtcdPort etcd,
             HostPort hosts,
             Store store,
             Clock clock,
@@ -60,7 +70,7 @@ final class MemoryBot implements ChatPort.Live {
                 Optional.of("renew-etcd"),
                 own.isStatefulSet());
         engine = TestBot.builder(clock, store)
-                .clusters(List.of(new TestCluster(inventory, cluster, hosts)))
+                .clusters(List.of(new TestCluster(inventory, etcd, hosts)))
                 .onCall("alice", "bob", "carol")
                 .watch(
                         isWatched
@@ -70,6 +80,17 @@ final class MemoryBot implements ChatPort.Live {
                                         WatchSettings.DEFAULT_INTERVAL)
                                 : WatchSettings.OFF)
                 .build();
+    }
+
+    /// Call it before `start`, and then `tickSnapshots` now and then.
+    SnapshotProvider keepSnapshots(SnapshotPorts ports, Clock clock) {
+        snapshots = Optional.of(engine.attachSnapshots(context -> new SnapshotScheduler(
+                List.of(ports), context, () -> true, clock, task -> scheduler.begin(SNAPSHOTS, task))));
+        return snapshots.get();
+    }
+
+    void tickSnapshots() {
+        snapshots.ifPresent(schedule -> run(schedule::tick));
     }
 
     void start() {
@@ -99,7 +120,7 @@ final class MemoryBot implements ChatPort.Live {
         run(() -> engine.handle(new IncomingMessage(new Account("unix", person), new Place(ROOM, THREAD), words)));
     }
 
-    private void run(Runnable work) {
+    void run(Runnable work) {
         scheduler.begin("work", () -> {
             try {
                 work.run();
@@ -131,7 +152,11 @@ final class MemoryBot implements ChatPort.Live {
         if (notice instanceof Notice.Incident incident) {
             Contradictions.findIn(incident.report()).ifPresent(this::postContradiction);
         }
-        post(notice);
+        if (place.thread().equals(ANNOUNCEMENT)) {
+            post(ANNOUNCEMENT, "", "", notice.text());
+        } else {
+            post(notice);
+        }
         Thread.yield();
     }
 

@@ -129,7 +129,7 @@ class MemoryStage implements Stage {
 
     private MemoryBot startBot() {
         var store = new Store(disk, disk, disk, Disk.UNLIMITED, HostOutputSpool.NONE, revisions, disk);
-        var started = new MemoryBot(cluster, hosts, store, clock, isWatched, line -> {
+        var started = new MemoryBot(cluster, cluster, hosts, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);
         });
@@ -327,6 +327,11 @@ class MemoryStage implements Stage {
 
     @Override
     public void runOn(int host, String line) {
+        runOn(cluster, host, line);
+        awaitEffect();
+    }
+
+    static void runOn(SimulatedCluster cluster, int host, String line) {
         var at = new Address(Cluster.address(host));
         var words = line.split("[ ;]+", -1);
         var action = switch (words[0]) {
@@ -346,7 +351,6 @@ class MemoryStage implements Stage {
             }
         };
         var _ = cluster.execute(action, EFFECT);
-        awaitEffect();
     }
 
     @Override

@@ -25,7 +25,8 @@ public record Night(
         List<TimedFault> faults,
         Optional<Stop> stop,
         String afterHalt,
-        boolean hostsReturn) {
+        boolean hostsReturn)
+        implements Scenario {
 
     /// An operation, and the host that it is about if it needs one.
     /// `cause` takes the place of the operation's usual faults.
@@ -178,6 +179,11 @@ public record Night(
 
     static <T> T pick(RandomGenerator random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    @Override
+    public String summarize() {
+        return cluster + "; " + task.operation();
     }
 
     @Override

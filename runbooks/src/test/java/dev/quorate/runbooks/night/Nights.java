@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,9 +50,12 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
         var done = 0;
         for (var seed = firstSeed; seed < firstSeed + count && hasTimeAfter(done, spent); seed++) {
             if (claim(seed)) {
-                var night = Night.draw(seed);
+                var night = Scenario.draw(seed);
                 var began = System.nanoTime();
-                var played = play(night, stages);
+                var played = switch (night) {
+                    case Night one -> play(one, () -> stages.apply(one), stage -> Operator.play(one, stage));
+                    case DataNight one -> play(one, () -> new DataStage(one), stage -> DataOperator.play(one, stage));
+                };
                 report(night, played, Duration.ofNanos(System.nanoTime() - began), replay);
                 spent = spent.plusNanos(System.nanoTime() - began);
                 done++;
@@ -64,7 +68,7 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
     }
 
     /// Where a stage may write a log of its own. It is kept with the transcript.
-    public Path logOf(Night night) {
+    public Path logOf(Scenario night) {
         return folder.resolve("night-" + night.seed() + ".log");
     }
 
@@ -78,10 +82,10 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
     }
 
     /// A stage that fails to close breaks a night that has passed, but hides neither a violation nor the transcript.
-    private static Played play(Night night, Function<Night, Stage> stages) {
+    private static <S extends Console> Played play(Scenario night, Supplier<S> stages, Function<S, Verdict> operator) {
         var played = new Played(Result.BROKEN, "", night.toString());
-        try (var stage = stages.apply(night)) {
-            var verdict = Operator.play(night, stage);
+        try (var stage = stages.get()) {
+            var verdict = operator.apply(stage);
             played = verdict.violations().isEmpty()
                     ? new Played(Result.KEPT, summarize(verdict), verdict.toString())
                     : new Played(Result.VIOLATED, verdict.violations().getFirst(), verdict.toString());
@@ -103,14 +107,13 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
                 .collect(Collectors.joining(", "));
     }
 
-    private void report(Night night, Played played, Duration took, String replay) throws IOException {
+    private void report(Scenario night, Played played, Duration took, String replay) throws IOException {
         var text = String.format(
                 Locale.ROOT,
-                "night %-6d %-6s %s; %s; %s; %d s%n",
+                "night %-6d %-6s %s; %s; %d s%n",
                 night.seed(),
                 played.result().word,
-                night.cluster(),
-                night.task().operation(),
+                night.summarize(),
                 played.summary(),
                 took.toSeconds());
         var transcript = folder.resolve("night-" + night.seed() + ".txt");

@@ -81,10 +81,14 @@ class NightsTest {
     }
 
     private static Verdict play(long seed) {
-        var night = Night.draw(seed);
-        try (var stage = MemoryStage.of(night)) {
-            return Operator.play(night, stage);
-        }
+        return switch (Scenario.draw(seed)) {
+            case Night night -> {
+                try (var stage = MemoryStage.of(night)) {
+                    yield Operator.play(night, stage);
+                }
+            }
+            case DataNight night -> DataOperator.play(night);
+        };
     }
 
     private String describeFailures() {

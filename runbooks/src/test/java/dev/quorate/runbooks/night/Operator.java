@@ -185,7 +185,7 @@ public final class Operator {
                     faults.beginAdvice(gone);
                 }
                 followed.add(command);
-                var answer = ORDER.matcher(command).matches() ? runs.order(command) : runs.ask(command);
+                var answer = isOrder(command) ? runs.order(command) : runs.ask(command);
                 events.add("advice: " + outcomeOf(answer));
                 refusal = answer.filter(line -> !line.kind().equals("run"));
                 // Work by hand on pods can show the next obstacle, as a backup does that is moved into place.
@@ -207,12 +207,21 @@ public final class Operator {
                 && command.startsWith("restore cluster");
     }
 
-    /// The next step is the last paragraph. Only the cure of a note stands before the recent events.
     private List<Instruction> diagnose() {
         return ask("diagnose")
-                .map(text -> CLOSING_EVENTS.matcher(text).replaceFirst(""))
-                .map(text -> instructionsIn(text.substring(text.lastIndexOf("\n\n") + 1)))
+                .map(Operator::findNextStep)
+                .map(this::instructionsIn)
                 .orElse(List.of());
+    }
+
+    /// The next step is the last paragraph. Only the cure of a note stands before the recent events.
+    static String findNextStep(String answer) {
+        var text = CLOSING_EVENTS.matcher(answer).replaceFirst("");
+        return text.substring(text.lastIndexOf("\n\n") + 1);
+    }
+
+    static boolean isOrder(String command) {
+        return ORDER.matcher(command).matches();
     }
 
     private boolean isLossReported() {
@@ -302,7 +311,7 @@ public final class Operator {
                                 || mayLeave(host));
     }
 
-    private static String outcomeOf(Optional<Line> answer) {
+    static String outcomeOf(Optional<Line> answer) {
         return answer.map(line -> line.kind().equals("run") ? line.state() : line.kind())
                 .orElse("silence");
     }

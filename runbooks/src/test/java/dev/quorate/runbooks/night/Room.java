@@ -17,14 +17,14 @@ final class Room {
     /// The kind of a line that a stage adds after it has checked an answer.
     static final String CONTRADICTION = "contradiction";
 
-    private final Stage stage;
+    private final Console stage;
     private final List<String> contradictions = new ArrayList<>();
     private final List<String> transcript = new ArrayList<>();
     private String thread = "";
     private int heard;
     private boolean hasBotActed;
 
-    Room(Stage stage) {
+    Room(Console stage) {
         this.stage = stage;
     }
 

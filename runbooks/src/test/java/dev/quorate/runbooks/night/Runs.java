@@ -24,14 +24,31 @@ final class Runs {
 
     private final String cluster;
     private final Room room;
-    private final Faults faults;
+    private final Bystander faults;
     private final List<String> events;
 
     private Optional<Night.Stop> stop = Optional.empty();
     private Optional<Line> open = Optional.empty();
     private boolean isHalted;
 
-    Runs(String cluster, Room room, Faults faults, List<String> events) {
+    /// Whoever judges the runs, or disturbs them.
+    interface Bystander {
+        default void beginRun(Line plan) {}
+
+        default void endRun() {}
+
+        default void inspect() {}
+
+        default void strike(Moment moment, int percent) {}
+
+        default boolean isBotDiskFull() {
+            return false;
+        }
+
+        default void mendBot() {}
+    }
+
+    Runs(String cluster, Room room, Bystander faults, List<String> events) {
         this.cluster = cluster;
         this.room = room;
         this.faults = faults;

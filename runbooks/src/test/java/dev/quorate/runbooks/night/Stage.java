@@ -1,26 +1,10 @@
 package dev.quorate.runbooks.night;
 
-import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 
 /// Where a night is played: a healthy `Cluster`, a bot that knows all its hosts, and a client that writes numbered keys
 /// all the time and compacts now and then. alice, bob and carol may ask and approve.
-public interface Stage extends AutoCloseable {
-    /// The cluster's name in the bot's configuration.
-    String clusterName();
-
-    /// Types into the room, and does not wait for an answer. Returns the thread in which the bot will answer.
-    String say(String person, String words);
-
-    /// Returns the next line that the bot has already posted, and takes no real time. A simulated bot runs only while
-    /// the operator listens, so it gets this pause.
-    Optional<Line> hearUnread(Duration simulatedPause);
-
-    /// Returns the room's next line, or nothing if none comes in time. Each line is returned once, also across a
-    /// restart of the bot.
-    Optional<Line> hear(Duration patience);
-
+public interface Stage extends Console {
     /// Copies each member's data, for a later `STALE_DISK`. The cluster is as healthy afterwards as before.
     void copyDisks();
 
@@ -55,7 +39,4 @@ public interface Stage extends AutoCloseable {
     default Verdict amend(Verdict verdict) {
         return verdict;
     }
-
-    @Override
-    void close();
 }

@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// - `violations`: what the bot must not have done; empty for a night that passes
 /// - `events`: what really happened, in words that can be counted over many nights, such as `fault: wipe`
-public record Verdict(Night night, List<String> violations, List<String> events, List<String> transcript) {
+public record Verdict(Scenario night, List<String> violations, List<String> events, List<String> transcript) {
     public Verdict {
         violations = List.copyOf(violations);
         events = List.copyOf(events);

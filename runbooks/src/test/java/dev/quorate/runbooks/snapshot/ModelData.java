@@ -14,26 +14,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// What etcd holds at one revision. A rollback or a restore starts a branch, so all data of a test is one tree.
-final class ModelData {
+public final class ModelData {
     static final String LEASED = "/workers/";
 
     final long revision;
     final List<KeyChange> changes;
-    /// The revision that created each key.
-    final SortedMap<String, Long> keys = new TreeMap<>();
+    /// The last write of each key that exists.
+    final NavigableMap<String, KeyChange> keys = new TreeMap<>();
     /// The data that led to this, the oldest first, and then this.
     final List<ModelData> past = new ArrayList<>();
 
     private final Map<List<KeyChange>, ModelData> successors = new HashMap<>();
+    private final Map<Long, ModelData> bumps = new HashMap<>();
 
-    ModelData() {
+    public ModelData() {
         revision = 1;
         changes = List.of();
         past.add(this);
@@ -46,38 +48,49 @@ final class ModelData {
         past.add(this);
         keys.putAll(before.keys);
         for (var change : changes) {
-            var key = StandardCharsets.UTF_8
-                    .decode(KeyValueFields.of(change.stored()).key())
-                    .toString();
+            var key = KeyValueFields.of(change.stored()).name();
             if (change.isDeletion()) {
                 keys.remove(key);
             } else {
-                keys.putIfAbsent(key, revision);
+                keys.put(key, change);
             }
         }
     }
 
-    ModelData put(List<String> names, String value) {
-        return commit(names, Optional.of(value));
+    public ModelData put(List<String> names, String value) {
+        return commit(names, _ -> Optional.of(value));
     }
 
-    ModelData deletePrefix(String prefix) {
-        var names = listKeys(prefix);
-        return names.isEmpty() ? this : commit(names, Optional.empty());
+    ModelData put(Map<String, String> values) {
+        return commit(values.keySet().stream().sorted().toList(), name -> Optional.ofNullable(values.get(name)));
+    }
+
+    public ModelData deletePrefix(String prefix) {
+        return delete(listKeys(prefix));
+    }
+
+    public ModelData delete(List<String> names) {
+        var present = names.stream().filter(keys::containsKey).toList();
+        return present.isEmpty() ? this : commit(present, _ -> Optional.empty());
     }
 
     ModelData bumpTo(long later) {
-        return new ModelData(this, later, List.of());
+        return later == revision ? this : bumps.computeIfAbsent(later, _ -> new ModelData(this, later, List.of()));
     }
 
-    private ModelData commit(List<String> names, Optional<String> value) {
+    private ModelData commit(List<String> names, Function<String, Optional<String>> values) {
         var made = new ArrayList<KeyChange>();
         for (var name : names) {
+            var value = values.apply(name);
             var stored = new ByteArrayOutputStream();
             ProtobufFields.writeBytes(stored, 1, name.getBytes(StandardCharsets.UTF_8));
             if (value.isPresent()) {
-                ProtobufFields.writeNumber(stored, 2, keys.getOrDefault(name, revision + 1));
-                ProtobufFields.writeNumber(stored, 4, keys.containsKey(name) ? 2 : 1);
+                var before = find(name);
+                ProtobufFields.writeNumber(
+                        stored, 2, before.map(KeyValueFields::createRevision).orElse(revision + 1));
+                ProtobufFields.writeNumber(stored, 3, revision + 1);
+                ProtobufFields.writeNumber(
+                        stored, 4, before.map(KeyValueFields::version).orElse(0L) + 1);
                 ProtobufFields.writeBytes(stored, 5, value.get().getBytes(StandardCharsets.UTF_8));
                 ProtobufFields.writeNumber(stored, 6, name.startsWith(LEASED) ? revision : 0);
             }
@@ -88,6 +101,33 @@ final class ModelData {
                     ByteBuffer.wrap(stored.toByteArray())));
         }
         return successors.computeIfAbsent(made, _ -> new ModelData(this, revision + 1, made));
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    /// Returns the newest data of this history that is not after that revision.
+    ModelData at(long wanted) {
+        return past.reversed().stream()
+                .filter(one -> one.revision <= wanted)
+                .findFirst()
+                .orElseGet(past::getFirst);
+    }
+
+    Optional<KeyValueFields> find(String key) {
+        return Optional.ofNullable(keys.get(key)).map(change -> KeyValueFields.of(change.stored()));
+    }
+
+    /// In the order of the keys.
+    public Map<String, String> readValues(String prefix) {
+        var values = new TreeMap<String, String>();
+        listKeys(prefix).forEach(key -> values.put(key, valueOf(find(key).orElseThrow())));
+        return values;
+    }
+
+    static String valueOf(KeyValueFields stored) {
+        return StandardCharsets.UTF_8.decode(stored.value().duplicate()).toString();
     }
 
     ModelData replay(ChangeReplayer.ChangeSupply supply) throws IOException {
@@ -127,7 +167,7 @@ final class ModelData {
     }
 
     DataHash.Hashed hash() {
-        return new DataHash.Hashed(revision, 0, changes.hashCode());
+        return new DataHash.Hashed(revision, 0, Integer.toUnsignedLong(keys.hashCode()));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.quorate.runbooks.snapshot;
 
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.database.KeyValueFields;
@@ -46,7 +48,17 @@ final class ModelFolder implements SnapshotFolder {
         return Objects.requireNonNull(contents.get(sha256));
     }
 
-    void add(Snapshot snapshot) {
+    /// Keeps what a member has sent, with the notes that the adapter writes.
+    Snapshot save(String name, ModelData data, ClusterId cluster, long bytes, Instant now) {
+        var sum = register(name, data);
+        var sequence = Provenance.Sequence.next(snapshots(), now, sum);
+        var saved = new Snapshot(now, path + "/" + name, bytes, sum, data.revision)
+                .with(Provenance.OF_A_PLAN.from(cluster).withSequence(sequence));
+        add(saved);
+        return saved;
+    }
+
+    private void add(Snapshot snapshot) {
         try {
             Files.write(
                     Files.createDirectories(path).resolve(snapshot.fileName()),

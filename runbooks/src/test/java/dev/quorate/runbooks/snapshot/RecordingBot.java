@@ -68,10 +68,11 @@ final class RecordingBot implements AutoCloseable {
 
     void restart() {
         close();
+        var programs = new ModelPrograms(etcd.folder);
         var log = new SnapshotPorts.ChangeLogPorts(
                 new ChangeLogFolder(etcd.folder.path().resolve("changes")),
                 new ChangeLogFolder(etcd.folder.path().resolve("fetched")),
-                etcd,
+                programs,
                 Optional.of(logCopies));
         var source = new SnapshotSource(etcd, CountingCluster.ENDPOINTS);
         scheduler = new SnapshotScheduler(
@@ -80,7 +81,7 @@ final class RecordingBot implements AutoCloseable {
                         Optional.of(schedule),
                         source,
                         etcd.folder,
-                        etcd,
+                        programs,
                         Optional.of(place),
                         Optional.of(log))),
                 new SnapshotScheduler.Context(List::of, _ -> lineage, _ -> false, (_, text) -> room.add(text)),

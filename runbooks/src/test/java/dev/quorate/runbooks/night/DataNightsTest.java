@@ -1,0 +1,82 @@
+package dev.quorate.runbooks.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotSchedule;
+import dev.quorate.core.testing.Sample;
+import dev.quorate.runbooks.night.DataNight.Accident;
+import dev.quorate.runbooks.night.DataNight.Kind;
+import dev.quorate.runbooks.night.DataNight.Repair;
+import dev.quorate.runbooks.night.DataNight.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The first random nights with values, and those that are written out so that no change of the generator loses them.
+/// [NightsTest] plays any other seeds.
+@Tag("slow")
+@Tag("simulations")
+class DataNightsTest {
+    private static final int COUNT = Sample.size(6, 100);
+    private static final Cluster LONE_MEMBER = new Cluster(1, "3.6.17", false, false, false);
+
+    @Test
+    void after_each_of_two_accidents_the_bot_advises_the_best_copy() {
+        var failed = LongStream.range(DataNight.FIRST_SEED, DataNight.FIRST_SEED + COUNT)
+                .parallel()
+                .mapToObj(seed -> DataOperator.play(DataNight.draw(seed)))
+                .filter(verdict -> !verdict.violations().isEmpty())
+                .map(verdict -> verdict.night().seed() + ": " + verdict.violations())
+                .toList();
+
+        assertThat(failed)
+                .as("replay one with: deploy/test NightsTest -Dnights.count=1 -Dnights.seed=SEED")
+                .isEmpty();
+    }
+
+    @Test
+    void the_disk_dies_after_deleted_keys_were_restored_and_clients_have_written_on() {
+        var verdict = play(
+                RetentionPolicy.keepLast(4),
+                new Accident(List.of(Step.WRITE), Kind.ALL_KEYS_DELETED, List.of(Step.SNAPSHOT), Repair.ADVICE),
+                new Accident(List.of(Step.WRITE, Step.WRITE), Kind.DISKS_LOST, List.of(), Repair.ADVICE));
+
+        assertThat(verdict.events()).contains("ran: restore keys, done", "ran: restore cluster, done");
+    }
+
+    @Test
+    void a_moment_is_restored_and_the_damage_turns_out_to_be_older() {
+        var verdict = play(
+                new RetentionPolicy(0, 24, 7, 4, 0, 0),
+                new Accident(List.of(Step.WRITE), Kind.OLDER_WRONG_VALUE, List.of(), Repair.ADVICE));
+
+        assertThat(verdict.events()).filteredOn("own restore: done"::equals).hasSize(2);
+    }
+
+    @Test
+    void the_disk_returns_after_clients_have_written_to_an_empty_member() {
+        play(
+                RetentionPolicy.keepLast(4),
+                new Accident(List.of(Step.WRITE), Kind.EMPTIED, List.of(Step.ORDER), Repair.DISKS_RETURN));
+    }
+
+    @Test
+    void a_restore_by_hand_brings_all_data_back_under_a_new_cluster_id() {
+        play(
+                RetentionPolicy.keepLast(4),
+                new Accident(List.of(Step.WRITE), Kind.DISKS_LOST, List.of(), Repair.RESTORE_BY_HAND));
+    }
+
+    private static Verdict play(RetentionPolicy keep, Accident... accidents) {
+        var schedule = new SnapshotSchedule(Duration.ofHours(1), keep, Optional.of(ChangeLogSettings.DEFAULT));
+        var verdict =
+                DataOperator.play(new DataNight(1, LONE_MEMBER, schedule, true, List.of(accidents), Duration.ZERO));
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+        return verdict;
+    }
+}
