@@ -148,7 +148,8 @@ final class DataStage implements Console {
         return snapshots.scheduleState(NAME).changeLog().spans();
     }
 
-    /// Returns the data that `restore cluster from WORD` would restore, and saves the time of a plan.
+    /// Returns the data that `restore cluster from WORD` would restore, and saves the time of a plan. A refusal
+    /// goes into the transcript.
     Optional<ModelData> obtain(String word) {
         var results = new ArrayList<SnapshotProvider.Result>();
         bot.orElseThrow().run(() -> {
@@ -162,6 +163,9 @@ final class DataStage implements Console {
         var goesOn = true;
         while (results.isEmpty() && goesOn) {
             goesOn = goOn(deadline);
+        }
+        if (!results.isEmpty() && results.getFirst() instanceof SnapshotProvider.Failed(var refusal)) {
+            room.add(new Line("refusal of " + word, "", "", 0, "", refusal.text(), 0, 0, List.of()));
         }
         return !results.isEmpty() && results.getFirst() instanceof SnapshotProvider.Ready ready
                 ? Optional.ofNullable(etcd.readSnapshots().get(ready.fileName().orElse(word)))
