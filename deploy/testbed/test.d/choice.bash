@@ -35,13 +35,20 @@ count_matches() { # PATTERN...
   echo "$count"
 }
 
-# Prints "PIECE REASON" for all pieces, the most urgent first. Each suite that is called for gets one piece before any
-# gets a second, and the suite with the most changed files leads. A changed test calls only for its own piece.
+# Prints "PIECE REASON" for all pieces, the most urgent first. After those that a row `first` calls for, each suite
+# that is called for gets one piece before any gets a second, and the suite with the most changed files leads. A changed
+# test calls only for its own piece.
 rank_pieces() { # FILES
   local piece suite patterns count
   local -A turns=()
   for piece in $(pieces_in_rotation); do
     suite=${piece%/*}
+    mapfile -t patterns < <(own_rows "$piece" first | tr -s ' ' '\n')
+    count=$(count_matches "${patterns[@]}" <<<"$1")
+    if ((count > 0)); then
+      echo "0 $count $piece for $count of the changed files"
+      continue
+    fi
     mapfile -t patterns < <(rows "$suite" paths | tr -s ' ' '\n' && test_sources "$piece")
     count=$(count_matches "${patterns[@]}" <<<"$1")
     if ((count == 0)); then

@@ -99,7 +99,7 @@ final class SuitesTest {
         assertThat(rows).allSatisfy(row -> {
             assertThat(suiteOf(row.get(0))).isIn(suites);
             assertThat(row.get(1))
-                    .isIn("about", "paths", "options", "fetch", "story", "jobs", "script", "takes", "tests");
+                    .isIn("about", "paths", "options", "fetch", "story", "jobs", "script", "takes", "first", "tests");
         });
         assertThat(column(2, "story", "script", "fetch"))
                 .filteredOn(command -> command.contains("/"))

@@ -124,7 +124,7 @@ class DataRiskRemarksTest {
         var scene = withThirdHostAway(survivorAt(100)).snapshot(OLD_SNAPSHOT);
         assertThat(risksOf(new RestoreCluster(), "restore cluster from latest lost 10.0.1.3", scene))
                 .satisfiesExactly(
-                        newer -> assertThat(newer).contains("`recover cluster from 10.0.1.1`"),
+                        newer -> assertThat(newer).contains("`recover cluster from 10.0.1.1 lost 10.0.1.3`"),
                         lost -> assertThat(lost).contains("10.0.1.3"));
     }
 }

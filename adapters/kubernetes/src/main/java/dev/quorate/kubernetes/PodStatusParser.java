@@ -76,7 +76,8 @@ record PodStatusParser(String container, Redactor redaction) {
                         Fields.name(found.at("/metadata/uid")),
                         clean(found.path("status"), "phase"),
                         Fields.findName(found.at("/spec/volumeName")),
-                        found.path("metadata").hasNonNull("deletionTimestamp")))
+                        found.path("metadata").hasNonNull("deletionTimestamp"),
+                        Fields.findTime(found.at("/metadata/creationTimestamp"))))
                 .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false));
     }
 

@@ -257,8 +257,16 @@ public final class ChangeLogCatalog {
         return held;
     }
 
-    private static boolean isTooOld(ChangeLogFile file, Instant now) {
-        return file.to().isBefore(now.minus(MAX_AGE));
+    /// A restore stops the clock of the earlier files for a week, so that people can still go back further.
+    private boolean isTooOld(ChangeLogFile file, Instant now) {
+        var oldest = now.minus(MAX_AGE);
+        return file.to().isBefore(oldest)
+                && stretches.stream()
+                        .map(Stretch::timeline)
+                        .filter(later -> later.number() > file.timeline().number()
+                                && !later.cluster().equals(file.timeline().cluster())
+                                && later.startedAt().isAfter(oldest))
+                        .allMatch(later -> file.to().isBefore(later.startedAt().minus(MAX_AGE)));
     }
 
     /// Returns the files since the snapshot before the newest, until it is known whether that one must be held.

@@ -132,7 +132,15 @@ public record ChangeLogState(
     /// - `last`: the revision that ended the deletion
     /// - `keys`: by how many the number of keys fell
     /// - `at`: when it began
-    public record Deletion(ClusterId cluster, long before, long last, long keys, Instant at) {}
+    /// - `undoneUntil`: the last revision at which the deleted keys were back; 0 if they never were, and
+    ///   [#STILL_UNDONE] if they still are
+    public record Deletion(ClusterId cluster, long before, long last, long keys, Instant at, long undoneUntil) {
+        public static final long STILL_UNDONE = Long.MAX_VALUE;
+
+        public Deletion(ClusterId cluster, long before, long last, long keys, Instant at) {
+            this(cluster, before, last, keys, at, 0);
+        }
+    }
 
     /// Returns the span that a replay from this snapshot belongs to.
     public Optional<Span> findSpanOf(Snapshot snapshot) {

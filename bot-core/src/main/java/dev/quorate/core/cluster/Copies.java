@@ -144,12 +144,14 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 && creationTimes().stream().flatMap(Optional::stream).anyMatch(created.get()::isAfter);
     }
 
-    /// Returns the command to advise for a host with data that the cluster lacks.
+    /// @deprecated The survey names the source, since another copy may have more than this host.
+    @Deprecated
     public BotCommand rescueCommand(Address host) {
         return hasFoundedSecondCluster(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
     }
 
-    /// Returns that command as the remedy of a refusal.
+    /// @deprecated As [#rescueCommand].
+    @Deprecated
     public Remedy rescueRemedy(Address host) {
         return hasFoundedSecondCluster(host)
                 ? Remedy.diagnose(host)
@@ -329,7 +331,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return formatTime(at, seen);
     }
 
-    static String formatTime(Instant at, ClusterState seen) {
+    public static String formatTime(Instant at, ClusterState seen) {
         var utc = at.atOffset(ZoneOffset.UTC);
         var today = utc.toLocalDate().equals(seen.at().atOffset(ZoneOffset.UTC).toLocalDate());
         return (today ? TIME : DATE_TIME).format(utc) + " UTC";

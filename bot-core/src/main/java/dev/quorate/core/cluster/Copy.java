@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// One copy of a cluster's data, and the only place where copies are compared: members, directories that were set
-/// aside, snapshots, and what the bot saw earlier.
+/// One copy of a cluster's data, and how it compares with one other: members, directories that were set aside,
+/// snapshots, and what the bot saw earlier. The survey chooses among all of them.
 ///
 /// A restore gives the cluster another id and lets revisions jump or go back, so between ids the later one wins. Under
 /// one id, revisions decide where they certainly differ, because even an empty cluster's log grows. Often they do not

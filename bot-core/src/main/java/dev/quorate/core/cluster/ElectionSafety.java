@@ -1,6 +1,6 @@
 package dev.quorate.core.cluster;
 
-import static dev.quorate.core.cluster.StartSafety.adviseRecovery;
+import static dev.quorate.core.cluster.StartSafety.refuseForNewerData;
 import static dev.quorate.core.cluster.StartSafety.refuseStart;
 import static dev.quorate.core.cluster.StartSafety.unreadDataVerdict;
 
@@ -48,7 +48,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .orElseThrow();
         var voting = all.stream().filter(Voter::votes).toList();
         return checkStaleMajority(own, all, voting)
-                .or(() -> checkOwnDataOverwritten(own, all.getFirst(), voting))
+                .or(() -> checkOwnDataOverwritten(own, voting))
                 .or(() -> checkRestoredElsewhere(own))
                 .or(() -> checkUnreadVoters(all))
                 .or(() -> checkRecreatedVoters(own, voting))
@@ -79,8 +79,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             }
             if (theirs.get().isAheadOf(own.get())) {
                 var both = theirs.get().words() + ", against " + own.get().words();
-                return adviseRecovery(
-                        other, start.host(), other + " has newer data than " + start.host() + ": " + both + ".");
+                return refuseForNewerData(
+                        start.host(), other + " has newer data than " + start.host() + ": " + both + ".");
             }
         }
         return own.flatMap(this::checkDiskRollback);
@@ -129,12 +129,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         .anyMatch(member -> !member.started() && id.equals(Optional.of(member.id())));
     }
 
-    private Optional<StartVerdict> checkOwnDataOverwritten(Voter own, Voter furthest, List<Voter> voting) {
+    private Optional<StartVerdict> checkOwnDataOverwritten(Voter own, List<Voter> voting) {
         return voting.stream()
                 .filter(other -> other.copy().mayOverrule(own.copy()))
                 .findFirst()
-                .flatMap(other -> adviseRecovery(
-                        (furthest.copy().isAheadOf(own.copy()) ? furthest : own).host(),
+                .flatMap(other -> refuseForNewerData(
                         own.host(),
                         other.describeGapTo(own) + ". If etcd starts on " + own.host() + ", then " + other.host()
                                 + " could become leader and overwrite the newer data."));
@@ -148,13 +147,13 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     .toList();
             if (own.copy().mayOverrule(further.copy())
                     || (isMajority(lacking.size()) && Copies.growing(seen).isEmpty())) {
-                var source = all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further;
+
                 var behind = (lacking.isEmpty() ? List.of(own) : lacking)
                         .stream().map(voter -> voter.describeGapTo(further)).collect(Collectors.joining(". "));
                 var why = behind + ". If etcd starts on " + own.host()
                         + ", a member with older data could become leader, and the newer writes on " + further.host()
                         + " would be lost.";
-                return adviseRecovery(source.host(), own.host(), why);
+                return refuseForNewerData(own.host(), why);
             }
         }
         return Optional.empty();
@@ -166,7 +165,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             if (copy.isPresent() && !own.copy().isEmpty() && own.copy().isOutdatedBy(copy.get())) {
                 var why = "The data on " + own.host() + " is from before a restore, and " + host
                         + " has the restored data.";
-                return adviseRecovery(host, own.host(), why);
+                return refuseForNewerData(own.host(), why);
             }
         }
         return Optional.empty();
@@ -241,8 +240,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 || !own.copy().lacksCommittedOf(furthest.copy())) {
             return Optional.empty();
         }
-        return adviseRecovery(
-                furthest.host(),
+        return refuseForNewerData(
                 own.host(),
                 "The data directory on " + own.host() + " was created after the last write on " + furthest.host()
                         + ", but lacks some writes of that member. " + own.host()

@@ -48,34 +48,31 @@ public record KeptCopies(ClusterState seen) {
 
     /// The restores that give more than this copy has, the furthest first.
     public List<RestoreReach> restoresAheadOf(Copy kept) {
-        return restoresAheadOf(kept, _ -> true);
+        var catalog = seen.catalog();
+        return restores().stream()
+                .filter(reach -> reach.toCopy(seen.lineage()).isAheadOf(kept)
+                        && !catalog.isOfEmptiedCluster(reach.snapshot(), kept))
+                .limit(MAX_SNAPSHOTS)
+                .toList();
     }
 
-    /// A replayed snapshot is soon deleted. A span's older snapshots lead no further than its newest, unless keys
-    /// were lost between them.
-    private List<RestoreReach> restoresAheadOf(Copy kept, Predicate<Snapshot> among) {
-        var catalog = seen.catalog();
+    /// Lists what can be restored, the furthest first. A replayed snapshot is soon deleted. A span's older snapshots
+    /// lead no further than its newest, unless keys were lost between them.
+    public List<RestoreReach> restores() {
         var spans = new HashSet<ChangeLogState.Span>();
-        var ahead = new ArrayList<RestoreReach>();
-        for (var snapshot : catalog.undamaged()
-                .filter(among)
-                .filter(one -> !one.isReplayed())
-                .toList()) {
+        var found = new ArrayList<RestoreReach>();
+        for (var snapshot :
+                seen.catalog().undamaged().filter(one -> !one.isReplayed()).toList()) {
             var isNewest = seen.schedule()
                     .changeLog()
                     .findSpanOf(snapshot)
                     .map(spans::add)
                     .orElse(true);
             if (isNewest || snapshot.provenance().keysLost().isPresent()) {
-                var reach = RestoreReach.of(snapshot, seen);
-                if (reach.toCopy(seen.lineage()).isAheadOf(kept) && !catalog.isOfEmptiedCluster(snapshot, kept)) {
-                    ahead.add(reach);
-                }
+                found.add(RestoreReach.of(snapshot, seen));
             }
         }
-        return Copy.furthestFirst(ahead, reach -> Optional.of(reach.toCopy(seen.lineage()))).stream()
-                .limit(MAX_SNAPSHOTS)
-                .toList();
+        return Copy.furthestFirst(found, reach -> Optional.of(reach.toCopy(seen.lineage())));
     }
 
     /// The newest snapshot that certainly has writes which the cluster has lost in an open break.
@@ -109,72 +106,40 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
-    /// Returns warnings for a plan after which the cluster continues from this revision at most.
+    /// @deprecated Cards ask the survey.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public List<String> warnings(long revision) {
         return warnings(atRevision(revision));
     }
 
-    /// Returns warnings for a plan after which the cluster continues from this copy.
+    /// @deprecated Cards ask the survey.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public List<String> warnings(Copy kept) {
         return warnings(kept, _ -> true);
     }
 
-    /// Of the snapshots, it names only the `alternatives`.
+    /// Returns a warning for each kind of copy that has more than `kept`. Of the snapshots, only the `alternatives`
+    /// count.
+    ///
+    /// @deprecated Cards ask the survey.
+    @Deprecated
     public List<String> warnings(Copy kept, Predicate<Snapshot> alternatives) {
-        var start = kept.extent().atMost() == Long.MAX_VALUE || seen.hasV2Keys()
-                ? "WARNING: This plan keeps only the writes of its source, but "
-                : "WARNING: This plan keeps no writes after revision "
-                        + kept.extent().atMost() + ", but ";
-        var warnings = new ArrayList<String>();
-        restoresAheadOf(kept, alternatives)
-                .forEach(reach -> warnings.add(start
-                        + (reach.usesLog()
-                                ? "my change log"
-                                : "the snapshot of "
-                                        + Copies.formatTime(reach.snapshot().at(), seen))
-                        + " has " + describeRevision(reach.toCopy(seen.lineage()), kept) + ". " + reach.command()
-                        + " may lose fewer writes."));
-        Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
-                .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))
-                .findFirst()
-                .ifPresent(copy -> warnings.add(start + copy.path() + " on " + copy.host() + " has "
-                        + describeRevision(Copy.of(copy, seen.lineage()), kept)
-                        + ". To use that copy instead, stop etcd on every host, and move each existing `member`"
-                        + " directory aside. Then rename the copy to `member`, and ask "
-                        + BotCommand.recover(copy.host()) + "."));
-        seen.before()
-                .filter(then -> mayHaveMore(Copy.of(then, seen.lineage()), kept))
-                .ifPresent(then -> warnings.add(start + "I saw " + describeRevision(Copy.of(then, seen.lineage()), kept)
-                        + " at "
-                        + Copies.formatTime(then.at(), seen)
-                        + ". Those newer writes will be missing."
-                        + (setAside().isEmpty()
-                                ? ""
-                                : " First check whether one of these backups has newer data: "
-                                        + String.join(", ", setAside()) + ".")));
-        if (kept.timeline() == Copy.Timeline.LOST) {
-            seen.lineage()
-                    .continuity()
-                    .openBreak()
-                    .filter(open -> !open.currentWrites().isEmpty())
-                    .ifPresent(_ -> warnings.add(
-                            "WARNING: Clients have written to the cluster since it lost its data. Those writes"
-                                    + " will not be in the recovered cluster."));
-        }
-        return warnings;
-    }
-
-    /// A copy that cannot be placed may well lack the lost writes, and this plan would end the report of that loss.
-    private static boolean mayHaveMore(Copy sighting, Copy kept) {
-        return sighting.isAheadOf(kept)
-                || (sighting.timeline() == Copy.Timeline.LOST && kept.timeline() != Copy.Timeline.LOST);
-    }
-
-    /// A restore may have let revisions go back, so a later copy can have the lower one.
-    private static String describeRevision(Copy ahead, Copy kept) {
-        var whose = ahead.timeline() == Copy.Timeline.LOST ? " of the data that was lost" : " of the restored cluster";
-        return (ahead.hasOnlyV2Keys() ? "v2 keys" : "revision " + ahead.extent().revision())
-                + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
+        var lineage = seen.lineage();
+        var restores = restoresAheadOf(kept).stream()
+                .filter(reach -> alternatives.test(reach.snapshot()))
+                .map(reach -> reach.command() + " restores revision " + reach.revision());
+        var backups = seen.aside().stream()
+                .filter(copy -> Copy.of(copy, lineage).isAheadOf(kept))
+                .map(copy -> copy.path() + " on " + copy.host() + " has revision " + copy.revision());
+        var sighting = seen.before().stream()
+                .filter(then -> Copy.of(then, lineage).isAheadOf(kept))
+                .map(then -> "I saw revision " + then.revision());
+        return Stream.of(restores, backups, sighting)
+                .flatMap(clauses -> clauses)
+                .map(clause -> "WARNING: This plan keeps only the writes of its source, but " + clause + ".")
+                .toList();
     }
 
     /// The directories to rebuild from. A high revision may be of another history, so these are only a recovery's copy

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /// - `stops`: the hosts of the members that `stop member` has stopped, and no later plan has started or emptied
 /// - `clients`: the programs that use it, as last read
 /// - `v2`: the v2 store of the history that the bot has seen
+/// - `trail`: where its data was
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -36,7 +37,8 @@ public record Lineage(
         Map<String, Long> oldestKeys,
         Map<Address, PlannedStop> stops,
         Clients clients,
-        V2Store v2) {
+        V2Store v2,
+        DataTrail trail) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -98,29 +100,49 @@ public record Lineage(
             Map<String, Long> oldestKeys,
             Map<Address, PlannedStop> stops,
             Clients clients) {
-        this(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, V2Store.OFF);
+        this(
+                had,
+                own,
+                reached,
+                heldDown,
+                setAside,
+                snapshots,
+                continuity,
+                oldestKeys,
+                stops,
+                clients,
+                V2Store.OFF,
+                DataTrail.NONE);
     }
 
     public Lineage with(V2Store known) {
         return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, known);
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, known, trail);
+    }
+
+    public Lineage with(DataTrail known) {
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, v2, known);
     }
 
     public Lineage withOldestKeys(Map<String, Long> known) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients, v2);
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients, v2, trail);
     }
 
     public Lineage withStops(Map<Address, PlannedStop> recorded) {
         return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients, v2);
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients, v2, trail);
     }
 
     public Lineage with(Clients read) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read, v2);
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read, v2, trail);
     }
 
     public Lineage with(Continuity found) {
-        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients, v2);
+        return new Lineage(
+                had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients, v2, trail);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -172,7 +194,8 @@ public record Lineage(
                 oldestKeys,
                 stops,
                 clients,
-                v2);
+                v2,
+                trail);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
@@ -189,7 +212,8 @@ public record Lineage(
                 oldestKeys,
                 stops,
                 clients,
-                v2);
+                v2,
+                trail);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -88,6 +88,11 @@ public record PodFacts(
                 : template.storage();
     }
 
+    /// When its claim was created, or the pod itself if it has no claim.
+    public Optional<Instant> storageCreated() {
+        return claim.isPresent() ? claim.get().created() : status.map(Status::created);
+    }
+
     /// Returns the arguments of kubectl that keep a volume when its claim is gone.
     public static String retainCommand(String volume) {
         return "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";
@@ -176,7 +181,17 @@ public record PodFacts(
 
     /// - `phase`: `Pending`, `Bound` or `Lost`; `Missing` if there is no claim of this name
     /// - `volume`: the PersistentVolume, once it is bound
-    public record Claim(String name, String uid, String phase, Optional<String> volume, boolean isDeleted) {}
+    public record Claim(
+            String name,
+            String uid,
+            String phase,
+            Optional<String> volume,
+            boolean isDeleted,
+            Optional<Instant> created) {
+        public Claim(String name, String uid, String phase, Optional<String> volume, boolean isDeleted) {
+            this(name, uid, phase, volume, isDeleted, Optional.empty());
+        }
+    }
 
     /// `at` is the last time that it happened.
     public record Event(Instant at, String reason, String message, int count) {}

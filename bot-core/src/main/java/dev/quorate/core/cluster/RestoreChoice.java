@@ -3,7 +3,8 @@ package dev.quorate.core.cluster;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Which restore has the most data. Advice, `latest` and `snapshots` all ask here.
+/// Which restore has the most data, as far as the snapshots and the change log show. The survey weighs it against
+/// the other copies.
 ///
 /// - `best`: the newest data, or the last from before a loss that is still open
 /// - `afterLoss`: the newest data, if that is from after such a loss

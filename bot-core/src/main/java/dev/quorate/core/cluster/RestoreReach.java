@@ -25,7 +25,7 @@ public record RestoreReach(
         var stop = KeyLoss.findAbruptFall(span.get(), seen)
                 .filter(fall -> snapshot.revision() < fall.after().revision())
                 .or(() -> findCountedFall(snapshot, seen))
-                .map(fall -> findStop(fall, span.get(), seen))
+                .flatMap(fall -> findLastingStop(fall, span.get(), seen))
                 .filter(found -> found.revision() < span.get().last().revision());
         return along(span.get(), snapshot, stop, seen);
     }
@@ -79,8 +79,28 @@ public record RestoreReach(
         return new RestoreReach(snapshot, end.revision(), end.at(), BotCommand.restore(point), stop.isPresent());
     }
 
-    /// The counts only tell between which revisions the keys went. The log knows where that began.
+    /// A loss ends when its keys are back, and begins again if they are deleted once more.
+    private static Optional<Stop> findLastingStop(KeyFall fall, Span span, ClusterState seen) {
+        long undoneUntil = findDeletion(fall, span, seen)
+                .map(ChangeLogState.Deletion::undoneUntil)
+                .orElse(0L);
+        if (undoneUntil == ChangeLogState.Deletion.STILL_UNDONE) {
+            return Optional.empty();
+        }
+        var again = new KeyFall(
+                new KeyCount(undoneUntil, fall.before().keys()),
+                new KeyCount(undoneUntil + 1, fall.after().keys()));
+        return Optional.of(findStop(undoneUntil == 0 ? fall : again, span, seen));
+    }
+
     private static Stop findStop(KeyFall fall, Span span, ClusterState seen) {
+        return findDeletion(fall, span, seen)
+                .map(one -> new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
+                .orElseGet(() -> new Stop(fall.before().revision(), Optional.empty()));
+    }
+
+    /// The counts only tell between which revisions the keys went. The log knows where that began.
+    private static Optional<ChangeLogState.Deletion> findDeletion(KeyFall fall, Span span, ClusterState seen) {
         var had = fall.before();
         var lost = Math.min(had.keys() - fall.after().keys(), had.unleased().orElse(had.keys()));
         return seen.schedule()
@@ -89,9 +109,7 @@ public record RestoreReach(
                 .filter(one -> one.last() > had.revision()
                         && one.before() < fall.after().revision()
                         && 10 * one.keys() >= lost)
-                .findFirst()
-                .map(one -> new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
-                .orElseGet(() -> new Stop(had.revision(), Optional.empty()));
+                .findFirst();
     }
 
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.

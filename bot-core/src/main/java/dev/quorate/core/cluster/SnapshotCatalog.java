@@ -152,7 +152,7 @@ public final class SnapshotCatalog {
         return namesOnDisk.contains(one.fileName());
     }
 
-    /// The last one taken that has no flaw. It may be from after a loss, so advice asks [RestoreChoice].
+    /// The last one taken that has no flaw. It may be from after a loss, so advice asks the survey.
     public Optional<Snapshot> latest() {
         return latest(_ -> true);
     }
@@ -285,7 +285,7 @@ public final class SnapshotCatalog {
     }
 
     /// Whether it is of an emptied cluster, and so no better than a copy that may be from before the loss.
-    boolean isOfEmptiedCluster(Snapshot one, Copy kept) {
+    public boolean isOfEmptiedCluster(Snapshot one, Copy kept) {
         Predicate<Snapshot> isLostAfterKept = good -> good.provenance()
                 .keysLost()
                 .map(lost -> lost.revision() > kept.extent().revision())

@@ -228,7 +228,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case Copies.Further _, Copies.Apart _ ->
                 refuseStart(
                         "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".",
-                        copies.rescueRemedy(host()).keepingStopped(host()));
+                        Remedy.diagnose().keepingStopped(host()));
             case Copies.Unsure _ ->
                 refuseStart(
                         "I cannot tell whether the cluster has all writes of " + host()
@@ -282,8 +282,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                         "Ask again. If the answer is the same, ask " + BotCommand.diagnose(host) + ".")));
     }
 
-    static Optional<StartVerdict> adviseRecovery(Address source, Address stopped, String why) {
-        return refuseStart(why, Remedy.ofCommand(BotCommand.recover(source)).keepingStopped(stopped));
+    /// The gate only vetoes. The diagnosis names the copy to go on with.
+    static Optional<StartVerdict> refuseForNewerData(Address stopped, String why) {
+        return refuseStart(why, Remedy.diagnose().keepingStopped(stopped));
     }
 
     static Optional<StartVerdict> refuseStart(String why, Remedy remedy) {

@@ -3,33 +3,25 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
-import dev.quorate.core.detect.data.DataMove;
-import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.detect.loss.OwnBackup;
-import dev.quorate.core.detect.loss.RebuildSource;
-import dev.quorate.core.detect.loss.SetAsideData;
+import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -37,10 +29,10 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,16 +82,6 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "Quorate cannot reach the client ports.",
             "Do not stop any member. Repair the network path to the client ports.");
 
-    private static final String SEARCH_DATA =
-            "First check whether the data is only in another directory, for example because data-dir was changed."
-                    + " Search each host with `find / -path '*/member/snap' -not -path '/proc/*'`.\n"
-                    + "If the data is in another directory, do not restore. Keep etcd stopped on that host, and correct"
-                    + " its data-dir.\n";
-
-    private static final String NO_VOLUME_LEFT =
-            "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\n"
-                    + "Otherwise, restore";
-
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
                 || found.stream().anyMatch(one -> one.layer() == Layer.BOT && one.matters())) {
@@ -117,7 +99,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var majority = members.size() / 2 + 1;
         var withoutData = members.stream().filter(this::lacksData).toList();
         var away = members.stream()
-                .filter(new RebuildSource(seen).absentHosts()::contains)
+                .filter(new RebuildCommands(seen).absentHosts()::contains)
                 .toList();
         var others = members.stream()
                 .filter(host -> !withoutData.contains(host) && !away.contains(host))
@@ -304,159 +286,24 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         "Put etcd's unit or manifest back on " + Amounts.list(away) + ". This loses no data.")));
     }
 
-    /// A question within the answer to another would be too much, so `mayAsk` is false while a host is away.
+    /// Where no member is left to rebuild from, the cures of their data come first, such as the holds of empty pods.
     private List<Cure> adviseRebuild(boolean mayAsk) {
-        var source = new RebuildSource(seen);
-        // A move to new disks looks like a new cluster too, so members must also reject each other.
-        var founders = RebootstrappedCluster.findFounders(seen);
-        var second = !founders.isEmpty()
-                        && seen.lineage().continuity().openBreak().isEmpty()
-                        && seen.voterHosts().stream().anyMatch(host -> BlockingFindings.isRejectedByPeer(host, seen))
-                ? founders
-                : List.<Address>of();
-        Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
-        var survivor = source.bestSurvivor(isUnfit.negate());
-        if (survivor.filter(host -> isInPods() && !source.rankSurvivors().contains(host))
-                .isPresent()) {
-            return List.of(RebuildSource.offer(
-                    "Rebuild the cluster from " + survivor.get()
-                            + ", whose volume may still have the data. The recovery"
-                            + " reads all volumes first, and halts if another has more.",
-                    source.recoverCommand(survivor.get())));
-        }
-        var reach = source.findBetterRestore(survivor);
-        var halfDone = new HalfDoneRestore(seen, found);
-        if (halfDone.isAheadOf(survivor)) {
-            return halfDone.adviseRestoreAgain(reach);
-        }
-        if (survivor.isPresent() && reach.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
-            return adviseAcrossBreak(survivor.get(), mayAsk);
-        }
-        if (survivor.isPresent() && reach.isEmpty()) {
-            var inTheWay = source.rankSurvivors().stream()
-                    .takeWhile(isUnfit)
-                    .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
-            var choice = lacksData(survivor.get())
-                    ? ". Its data may be outdated, but I could read no newer copy. Writes that its data lacks"
-                    : ", which has the newest intact data that I could read. Writes that never reached "
-                            + survivor.get();
-            var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost."
-                    + (seen.holdsDataFromBeforeRestore(survivor.get())
-                            ? " That data is from before the last restore, so this undoes the restore."
-                            : "");
-            var recovery = RebuildSource.offer(words, source.recoverCommand(survivor.get()));
-            var usual = Stream.concat(StopAdvice.stopsFirst(inTheWay), Stream.of(recovery))
-                    .toList();
-            var best = Copy.on(survivor.get(), seen);
-            if (best.isEmpty()) {
-                return usual;
-            }
-            var cures = adviseStopToCompare(survivor.get(), best.get()).orElse(usual);
-            return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
-        }
-
-        var searchOrRestore =
-                isInPods() ? NO_VOLUME_LEFT : SEARCH_DATA + OwnBackup.warnOfV2Keys(seen) + "Otherwise, restore";
-        var restore = reach.map(one -> List.of(RebuildSource.offer(
-                        (survivor.isEmpty() ? searchOrRestore : "Restore")
-                                + (one.usesLog()
-                                        ? " from my change log, up to " + one.describe()
-                                        : " the snapshot taken at "
-                                                + Utc.day(one.snapshot().at()))
-                                + ". All writes since then will be lost. The restore keeps any old etcd files"
-                                + " on the hosts as a backup.",
-                        source.restoreCommand(one))))
-                .orElseGet(() -> OwnBackup.adviseRestore(
-                        seen.lacks(Capability.SNAPSHOTS)
-                                ? "Do not delete anything. " + searchOrRestore + " a backup."
-                                : "I have no snapshot of this cluster. Do not delete anything. " + searchOrRestore
-                                        + " one of your own backups.",
-                        seen));
-        var salvage = found.stream()
-                .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
+        var survey = Survey.of(seen);
+        var hasNoSurvivor =
+                survey.bestMember().isEmpty() && survey.unreadVolumes().isEmpty();
+        var holds = found.stream()
+                .filter(one -> one.layer() == Layer.DATA && hasNoSurvivor)
                 .flatMap(one -> one.cures().stream());
-        var best = reach.map(one -> one.toCopy(seen.lineage()))
-                .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
-        return new SetAsideData(seen)
-                .adviseIfAhead(
-                        best,
-                        Stream.of(salvage, restore.stream(), reach.flatMap(this::offerNewestData).stream())
-                                .flatMap(cures -> cures)
-                                .toList());
-    }
-
-    private Optional<Cure> offerNewestData(RestoreReach advised) {
-        return RestoreChoice.of(seen)
-                .filter(choice -> choice.isInDoubt() && choice.best().equals(advised))
-                .map(choice -> new Cure.Command(
-                        choice.describeLoss() + " Only if that loss was intended, restore the newest data instead.",
-                        new RebuildSource(seen)
-                                .restoreCommand(choice.afterLoss().orElseThrow()),
-                        Cure.Turn.INSTEAD));
+        return Stream.concat(holds, new RebuildAdvice(survey, mayAsk).cures().stream())
+                .toList();
     }
 
     private boolean isOn(Copy.Timeline side, Address host) {
         return Copy.on(host, seen).filter(copy -> copy.timeline() == side).isPresent();
     }
 
-    /// Each side has writes that the other lacks, so people choose.
-    private List<Cure> adviseAcrossBreak(Address original, boolean mayAsk) {
-        var source = new RebuildSource(seen);
-        var recovery = RebuildSource.offer(
-                "Rebuild the cluster from " + original
-                        + ", which has the data from before the loss. What clients have written since the loss will"
-                        + " not be in the cluster, but is kept in a backup on the hosts.",
-                source.recoverCommand(original));
-        var later = source.rankSurvivors().stream()
-                .filter(host -> isOn(Copy.Timeline.CURRENT, host))
-                .findFirst();
-        if (!mayAsk || later.isEmpty()) {
-            return List.of(recovery);
-        }
-        var moves = source.rankSurvivors().stream()
-                .filter(host -> isOn(Copy.Timeline.LOST, host))
-                .flatMap(host -> adviseMove(host, "", "before-loss").stream());
-        var other = RebuildSource.offer(
-                "Then rebuild the cluster from " + later.get() + ". It will lack the data that was lost.",
-                source.recoverCommand(later.get()));
-        return List.of(new Cure.Choice(
-                "Do you want to keep the data of " + original + "?",
-                List.of(recovery),
-                Stream.concat(StopAdvice.stopsFirst(moves), Stream.of(other)).toList()));
-    }
-
-    /// The log of a member that runs is not read, and its database lags behind. So a snapshot or a directory that was
-    /// set aside may have more.
-    private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
-        var rivals = Stream.concat(
-                new KeptCopies(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
-                RestoreChoice.of(seen).stream().map(choice -> choice.best().toCopy(seen.lineage())));
-        var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
-        var words = "A snapshot or a backup may have newer data than " + survivor
-                + ". I can compare them only while etcd on " + survivor + " is stopped.";
-        return seen.unit(survivor)
-                .filter(unit -> isUndecided && !unit.stopped())
-                .map(_ -> List.of(
-                        new StopAdvice(survivor, seen).cure(words),
-                        new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
-    }
-
     private boolean hasDamagedData(Address host) {
         return found.stream().anyMatch(one -> one.isOn(host) && DamagedDataCause.barsRecovery(one));
-    }
-
-    /// A recovery is refused while another host has more, even in files from which etcd cannot start.
-    private List<Cure> adviseSetAside(Address host, boolean hasBegunAgain) {
-        var why = hasBegunAgain
-                ? "etcd on " + host
-                        + " started a new cluster from an empty data directory. Its revision is higher, but it"
-                        + " lacks the original data."
-                : "The damaged data on " + host + " may be newer, but etcd cannot start from it.";
-        return adviseMove(host, why, hasBegunAgain ? "second" : "damaged");
-    }
-
-    private List<Cure> adviseMove(Address host, String why, String label) {
-        return DataMove.advise(why, host, seen, label);
     }
 
     private List<Clue> describeCopies() {
@@ -467,14 +314,15 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                                 ? " from before the loss of data"
                                 : describeGap(copy, held.getFirst())))
                 .collect(Collectors.joining(", "));
-        return held.isEmpty()
-                ? List.of()
-                : List.of(Clue.read(
-                        seen.at(),
-                        (seen.lineage().continuity().openBreak().isEmpty()
-                                        ? "Data on the hosts, newest first: "
-                                        : "Data on the hosts: ")
-                                + words));
+        var loss = seen.lineage().continuity().openBreak();
+        var clues = new ArrayList<Clue>();
+        loss.ifPresent(open ->
+                clues.add(Clue.read(open.found().at(), "The cluster had lost data before it lost its quorum.")));
+        if (!held.isEmpty()) {
+            clues.add(Clue.read(
+                    seen.at(), (loss.isEmpty() ? "Data on the hosts, newest first: " : "Data on the hosts: ") + words));
+        }
+        return clues;
     }
 
     /// Two large revisions that differ only in their last digits look the same.

@@ -54,6 +54,7 @@ import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.ReturnedKeysChecker;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.recording.RunRecorder;
@@ -151,10 +152,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var duplicates = new DuplicateClusterGuard(rooms, recorder, clock);
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, otherChats, expiry, clock);
 
+        var returnedKeys = new ReturnedKeysChecker(revisionTracker, () -> snapshots, clock);
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
-            return OpenRuns.addTo(addHandedOver(revisionTracker.addHistoryAndSave(scheduled, cluster)), recorder);
+            return OpenRuns.addTo(addHandedOver(returnedKeys.addHistoryAndSave(scheduled, cluster)), recorder);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);

@@ -1,11 +1,15 @@
 package dev.quorate.core.history;
 
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A break as it is stored: the last mark of the history that the cluster has left. [HistoryBreak] explains the other
 /// components.
@@ -22,6 +26,38 @@ public record LostHistory(
 
     public LostHistory heldBy(Set<MemberId> members) {
         return new LostHistory(mark, found, latest, sign, fork, members);
+    }
+
+    /// The cluster was seen to have all keys and values of this revision.
+    public LostHistory sharedUpTo(long revision) {
+        var shared = Math.max(revision, fork.lastShared());
+        var later = new HistoryBreak.Fork(shared, Math.max(fork.firstLost(), shared + 1), fork.notBefore());
+        return new LostHistory(mark, found, latest, sign, later, holders);
+    }
+
+    /// Whether the cluster has all of this history that the bot has seen, saved or logged. A member that is down may
+    /// have more, and no revision counts v2 keys.
+    public boolean isBackIn(ClusterState seen) {
+        if (fork.lastShared() < mark.sighting().revision()
+                || !latest.equals(found.at())
+                || mark.v2().hasKeys()) {
+            return false;
+        }
+        var id = mark.sighting().cluster();
+        var saved = seen.catalog()
+                .undamaged()
+                .filter(one -> !one.isOfAnotherTool()
+                        && one.provenance().cluster().stream().allMatch(id::equals)
+                        && one.at().isBefore(found.at()))
+                .map(Snapshot::revision);
+        var logged = seen.schedule().changeLog().spans().stream()
+                .filter(span -> id.equals(span.cluster()) && span.first().at().isBefore(found.at()))
+                .map(span -> span.last().revision());
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.id().equals(found.cluster())
+                && health.downVoters().isEmpty()
+                && seen.answered().size() == seen.endpoints().size()
+                && Stream.concat(saved, logged).allMatch(revision -> revision <= fork.lastShared());
     }
 
     /// The cluster has lost data once more. The first loss stays the one that people are told about.

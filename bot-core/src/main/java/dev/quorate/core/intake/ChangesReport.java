@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.notice.TextEscaper;
@@ -87,8 +88,8 @@ public record ChangesReport(
             rows.add(Row.headline("I cannot see which keys of " + cluster + " were deleted."));
             rows.add(Row.text("I keep no change log, and could not read etcd's own history: " + e.getMessage() + "."));
         }
-        seen.catalog()
-                .bestToRestore()
+        Survey.chooseRestore(seen)
+                .map(choice -> choice.best().snapshot())
                 .ifPresentOrElse(
                         snapshot -> {
                             rows.add(Row.text("If the keys were there at " + Utc.day(snapshot.at())

@@ -8,6 +8,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -23,6 +24,7 @@ import dev.quorate.core.planning.EarlierDenials;
 import dev.quorate.core.planning.KeyRequestReader;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
+import dev.quorate.core.planning.RestoreKeyCounter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -104,7 +106,12 @@ public record PlanRequestHandler(
             return;
         }
         var denials = new EarlierDenials(recorder, clock);
-        switch (supplied.applyTo(attempt.planned())) {
+        var planned = attempt.planned();
+        // A stranger's preview has only the snapshot that a replay would start from.
+        if (planned instanceof Plan plan && person.isPresent()) {
+            planned = new RestoreKeyCounter(queue.cluster().etcd(), clock).addTo(plan, attempt.seen());
+        }
+        switch (supplied.applyTo(planned)) {
             case Refusal refusal ->
                 explainRefusal(
                         incoming,
@@ -169,7 +176,8 @@ public record PlanRequestHandler(
         if (asked.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)
                 && word.equalsIgnoreCase("latest")
                 && supplied instanceof SnapshotProvider.Ready(_, var fileName)) {
-            return LatestRestoreGuard.findRefusal(seen, fileName.flatMap(seen.catalog()::findByName));
+            return LatestRestoreGuard.findRefusal(
+                    seen, Survey.chooseRestore(seen), fileName.flatMap(seen.catalog()::findByName));
         }
         return Optional.empty();
     }

@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
@@ -18,6 +17,7 @@ import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.facts.LostWritesCheck;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
@@ -225,7 +225,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         // A cluster without a quorum cannot be stopped, and the advice for it says itself what would be lost.
         if (inquiry.isAboutRestore() && seen.health() instanceof ClusterHealth.Clear) {
             rows.add(Report.Row.text(RESTORE_CAUTION + " "
-                    + RestoreChoice.of(seen)
+                    + Survey.chooseRestore(seen)
                             .map(choice -> choice.best().describeSource())
                             .orElse("I have no snapshot to restore.")));
         }

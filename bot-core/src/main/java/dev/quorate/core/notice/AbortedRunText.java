@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -174,7 +175,7 @@ public final class AbortedRunText {
     private static String describeHostOnlyData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and ask " + copies.rescueCommand(host) + ".")
+                        + ". Keep etcd stopped there, and ask " + BotCommand.DIAGNOSE + ".")
                 .collect(Collectors.joining());
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HistoryBreak.Sign;
 import dev.quorate.core.cluster.Member;
@@ -170,6 +171,19 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 .map(Answer::member));
         var fork = new HistoryBreak.Fork(lastShared, Math.max(Math.max(2, lastShared + 1), firstLost), lostUntil);
         return new Broke(new LostHistory(mark, found, found.at(), sign, fork, holders), next);
+    }
+
+    /// Returns the break anew, if the cluster now has more of the lost history than it had.
+    public Optional<LostHistory> placeAgain(LostHistory lost, ClusterState seen) throws InterruptedException {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)
+                || !DataPresence.ofDatabase(health.revision()).hasData()) {
+            return Optional.empty();
+        }
+        var sign = lost.mark().findContradiction(seen, health).orElse(Sign.OTHER_KEYS);
+        return noteBreak(lost.mark(), sign, seen) instanceof Broke(var now, _)
+                        && now.fork().lastShared() > lost.fork().lastShared()
+                ? Optional.of(now)
+                : Optional.empty();
     }
 
     /// Looks for the lost history on the members that have begun to serve since the last mark, or had it then. Raft

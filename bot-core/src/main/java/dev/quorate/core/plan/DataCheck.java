@@ -108,7 +108,7 @@ public sealed interface DataCheck extends Check {
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " has newer data than " + host + ": "
                             + found.get().words() + " against " + own.get().words()
-                            + ". If `health` then shows no quorum, ask " + BotCommand.recover(other));
+                            + ". End this run with `abort`, and ask " + BotCommand.DIAGNOSE);
                 }
             }
             var unread = others.stream()
@@ -151,7 +151,7 @@ public sealed interface DataCheck extends Check {
                     return Verdict.never(other + " has less data than " + host
                             + " but a later Raft term, so it would become leader and overwrite the data of " + host
                             + ". Do not start etcd. End"
-                            + " this run with `abort`, and ask " + BotCommand.recover(host));
+                            + " this run with `abort`, and ask " + BotCommand.DIAGNOSE);
                 }
             }
             return Verdict.holds(words());
@@ -308,7 +308,7 @@ public sealed interface DataCheck extends Check {
             case Copies.Ruined _ -> Verdict.unchecked(down + "; its write-ahead log and its database are damaged");
             case Copies.Further _, Copies.Apart _ ->
                 Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
-                        + " stopped there, and ask " + BotCommand.recover(host));
+                        + " stopped there, and ask " + BotCommand.DIAGNOSE);
             case Copies.Unsure _ ->
                 Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
             case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);

@@ -11,11 +11,17 @@ public final class LatestRestoreGuard {
 
     private LatestRestoreGuard() {}
 
-    /// Asks in case of doubt, and also if the file that was prepared for `latest` is not from the better side.
+    /// @deprecated Pass the survey's choice.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static Optional<Refusal> findRefusal(ClusterState seen, Optional<Snapshot> prepared) {
-        var choice = RestoreChoice.of(seen)
-                .filter(one -> one.afterLoss().isPresent())
-                .orElse(null);
+        return findRefusal(seen, RestoreChoice.of(seen), prepared);
+    }
+
+    /// Asks in case of doubt, and also if the file that was prepared for `latest` is not from the better side.
+    public static Optional<Refusal> findRefusal(
+            ClusterState seen, Optional<RestoreChoice> latest, Optional<Snapshot> prepared) {
+        var choice = latest.filter(one -> one.afterLoss().isPresent()).orElse(null);
         if (choice == null
                 || (!choice.isInDoubt()
                         && prepared.stream()

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -70,7 +71,7 @@ public final class ClusterIdGuard {
                         RefusalCode.DATA_AT_RISK,
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                        Remedy.ofCommand(BotCommand.recover(host)).keepingStopped(host)))
+                        RebuildAdvice.remedy(host, seen).keepingStopped(host)))
                 .orElseGet(() -> refuseForeignId(seen, health.id()));
     }
 

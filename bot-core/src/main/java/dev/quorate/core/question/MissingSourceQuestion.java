@@ -6,7 +6,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.detect.loss.RebuildSource;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
@@ -93,10 +94,10 @@ public record MissingSourceQuestion(Kind kind) implements Question {
     }
 
     private Optional<BotCommand> commandWithBestSource(ClusterState seen) {
-        var rebuild = new RebuildSource(seen);
+        var commands = new RebuildCommands(seen);
         return switch (kind) {
-            case RECOVER -> rebuild.bestSurvivor().map(rebuild::recoverCommand);
-            case RESTORE -> RestoreChoice.of(seen).map(RestoreChoice::best).map(rebuild::restoreCommand);
+            case RECOVER -> Survey.of(seen).findHostToRecover().map(commands::recover);
+            case RESTORE -> Survey.chooseRestore(seen).map(RestoreChoice::best).map(commands::restore);
         };
     }
 
@@ -108,7 +109,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
-            case RESTORE -> RestoreChoice.of(seen).orElseThrow().best().describeSource();
+            case RESTORE -> Survey.chooseRestore(seen).orElseThrow().best().describeSource();
         };
         var condition = command.clause().isEmpty()
                 ? "you are sure that no milder repair works"

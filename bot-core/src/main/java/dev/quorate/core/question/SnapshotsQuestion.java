@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -43,7 +44,7 @@ record SnapshotsQuestion() implements Question {
 
     @Override
     public Set<Detail> details() {
-        return Set.of();
+        return Set.of(Detail.DATABASES);
     }
 
     @Override
@@ -85,10 +86,10 @@ record SnapshotsQuestion() implements Question {
         if (log.isOn() || !log.spans().isEmpty()) {
             rows.add(Row.text(String.join(" ", log.describeSpans()) + " " + log.describeProof(seen.at())));
         }
-        var choice = RestoreChoice.of(seen);
+        var choice = Survey.chooseRestore(seen);
         choice.flatMap(one -> explainLatest(one, catalog)).map(Row::text).ifPresent(rows::add);
         // Those that retention spares are the ones that somebody looks for.
-        var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestoreTested())
+        var wanted = Stream.of(catalog.latest(), choice.map(one -> one.best().snapshot()), catalog.lastRestoreTested())
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(HashSet::new));
         all.stream().limit(MAX_LISTED).forEach(wanted::add);
@@ -120,11 +121,9 @@ record SnapshotsQuestion() implements Question {
                     "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
-        var isAfterLoss = newest.filter(one -> !catalog.wasReplacedByRestore(one))
-                .flatMap(catalog::findBeforeLoss)
-                .isPresent();
-        var rescue = choice.filter(one -> isAfterLoss || one.afterLoss().isPresent())
-                .map(one -> "preview " + one.best().command().typed());
+        var rescue = Survey.of(seen)
+                .findRestoreBeforeLoss()
+                .map(best -> "preview " + best.command().typed());
         if (rescue.isPresent()) {
             return Reports.endWithCommand(
                     rows, "If the loss was not intended, see what a restore would do:", rescue.get());

@@ -3,6 +3,7 @@ package dev.quorate.core.recording;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,6 +91,29 @@ final class HistoryMarks {
                 .metadata(OWNER, returnKey(cluster))
                 .filter(text -> text.matches("\\d{1,15}"))
                 .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)));
+    }
+
+    StoredTrail readTrail(ClusterName cluster) {
+        return readTrail(store.outbox(), cluster);
+    }
+
+    static StoredTrail readTrail(Outbox outbox, ClusterName cluster) {
+        return StoredTrail.parse(outbox.metadata(OWNER, trailKey(cluster)).orElse(""));
+    }
+
+    /// Returns whether it was stored.
+    boolean saveTrail(ClusterName cluster, StoredTrail trail) {
+        try {
+            store.outbox().markDelivered(OWNER, List.of(), Map.of(trailKey(cluster), trail.text()));
+            return true;
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("where the data of {} is was not stored: {}", cluster, e.getMessage());
+            return false;
+        }
+    }
+
+    private static String trailKey(ClusterName cluster) {
+        return "trail/" + cluster;
     }
 
     private static String returnKey(ClusterName cluster) {

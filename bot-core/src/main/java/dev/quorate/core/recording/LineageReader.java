@@ -9,8 +9,10 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,8 +25,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Derives a cluster's lineage from its runs. Nothing is stored for it, so it is there for every record, whichever
-/// version wrote that.
+/// Derives a cluster's lineage from its runs, so it is there for every record, whichever version wrote that. Only what
+/// happened without a plan is stored for it.
 public final class LineageReader {
     private static final Logger LOG = LoggerFactory.getLogger(LineageReader.class);
 
@@ -38,8 +40,12 @@ public final class LineageReader {
     }
 
     /// Tells which ids belong to this cluster, by its audit record and its pinned id. Only reads.
-    public Lineage read(Inventory cluster) {
-        return derive(readPastRuns(cluster.name()), cluster.id(), Optional.empty());
+    public Lineage read(Inventory cluster, Outbox outbox) {
+        return derive(
+                readPastRuns(cluster.name()),
+                cluster.id(),
+                Optional.empty(),
+                HistoryMarks.readTrail(outbox, cluster.name()));
     }
 
     /// Oldest first. An older run that cannot be read must not keep a cluster from being repaired.
@@ -70,9 +76,17 @@ public final class LineageReader {
     }
 
     /// `returned` is when lost data came back without a run.
-    static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned, Optional<Instant> returned) {
+    static Lineage derive(
+            List<PastRun> runs, Optional<ClusterId> pinned, Optional<Instant> returned, StoredTrail stored) {
         var builder = new LineageBuilder();
-        runs.stream().filter(PastRun::hasClusterId).forEach(builder::add);
+        var newIds = new ArrayDeque<>(stored.newIds());
+        for (var run : runs.stream().filter(PastRun::hasClusterId).toList()) {
+            while (!newIds.isEmpty() && newIds.getFirst().at().isBefore(run.at())) {
+                builder.add(newIds.removeFirst());
+            }
+            builder.add(run);
+        }
+        newIds.forEach(builder::add);
         pinned.ifPresent(builder::switchIdFamily);
         var lineage = new Lineage(
                 builder.idHistory,
@@ -86,7 +100,7 @@ public final class LineageReader {
                         builder.lossAccepted,
                         Stream.concat(builder.settled.stream(), returned.stream())
                                 .max(Instant::compareTo)));
-        return lineage.withStops(findStops(runs));
+        return lineage.withStops(findStops(runs)).with(stored.trail());
     }
 
     private static Map<Address, PlannedStop> findStops(List<PastRun> runs) {
@@ -131,6 +145,12 @@ public final class LineageReader {
             heldDownHosts.addAll(run.hostsHeldDown());
             savedSnapshots.putAll(run.snapshots().saved());
             highestRevision = Math.max(highestRevision, run.revision());
+        }
+
+        void add(StoredTrail.NewId change) {
+            addServingId(change.before());
+            currentFamily.add(change.after());
+            setCurrentId(change.after());
         }
 
         private void addRestore(PastRun run) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Metrics;
@@ -22,6 +23,7 @@ import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,9 @@ public final class RevisionTracker {
 
     /// Another observation may store its result first. A break is then checked against that.
     private static final int MAX_CHECKS = 3;
+
+    /// After this time, what clients have written since a loss may matter more than the data that comes back.
+    private static final Duration MAX_GAP = Duration.ofDays(1);
 
     /// The last events that have changed a cluster's history. A standby bot may have a mark from before them.
     ///
@@ -72,7 +77,8 @@ public final class RevisionTracker {
             Optional<HistoryMark> mark,
             Optional<LostHistory> lost,
             Epoch epoch,
-            List<PastRun> rebuilding) {}
+            List<PastRun> rebuilding,
+            StoredTrail trail) {}
 
     private final RevisionStore revisions;
     private final HistoryMarks marks;
@@ -141,8 +147,8 @@ public final class RevisionTracker {
                 && (memory.mark().isPresent() || memory.lineage().accepts(health.id()));
     }
 
-    /// `lost` is the break that is open after the check.
-    private record Checked(HistoryChecker.Outcome result, Optional<LostHistory> lost) {}
+    /// `lost` is the break that the check leaves, and `trail` what is then known of the data's whereabouts.
+    private record Checked(HistoryChecker.Outcome result, Optional<LostHistory> lost, StoredTrail trail) {}
 
     private Checked check(ClusterState observed, Memory memory, HistoryChecker checker) throws InterruptedException {
         var seen = observed.with(memory.lineage());
@@ -166,20 +172,59 @@ public final class RevisionTracker {
         var broke = result instanceof HistoryChecker.Broke(var lost, _)
                 ? Optional.of(lost)
                 : Optional.<LostHistory>empty();
+        var trail = memory.trail();
         if (open == null) {
+            var isIntact = mark != null && result instanceof HistoryChecker.Continues && !isPoll(seen);
             // A cluster that was never written to had nothing to lose.
-            return new Checked(result, broke.filter(lost -> lost.mark().hasData()));
+            var lost = broke.filter(one -> one.mark().hasData());
+            return endIfBack(new Checked(result, lost, isIntact ? trail.withFoldersIn(seen) : trail), seen);
         }
+
         // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
         var wasUnused = mark == null || !mark.hasData();
-        if ((wasUnused || broke.isPresent())
-                && !(result instanceof HistoryChecker.Undecided)
-                && checker.isServing(open.mark(), seen)) {
-            return new Checked(result, wasUnused ? Optional.empty() : broke);
+        if ((wasUnused || broke.isPresent()) && !(result instanceof HistoryChecker.Undecided)) {
+            var isRecent = wasUnused || open.found().at().plus(MAX_GAP).isAfter(clock.now());
+            var withGap = wasUnused
+                    ? trail
+                    : trail.with(new DataTrail.Gap(open.found().at(), clock.now()));
+            if (checker.isServing(open.mark(), seen)) {
+                return isRecent ? new Checked(result, Optional.empty(), withGap) : new Checked(result, broke, trail);
+            }
+            var nearer = isRecent ? checker.placeAgain(open, seen) : Optional.<LostHistory>empty();
+            if (nearer.isPresent()) {
+                return endIfBack(new Checked(result, nearer, withGap), seen);
+            }
         }
         var known = checker.findHolders(open, mark == null ? Set.of() : mark.servedBy(), seen);
-        return new Checked(
-                result, Optional.of(broke.isPresent() && !wasUnused ? known.repeatedAt(clock.now()) : known));
+        var lost = broke.isPresent() && !wasUnused ? known.repeatedAt(clock.now()) : known;
+        return endIfBack(new Checked(result, Optional.of(lost), trail), seen);
+    }
+
+    /// A cluster that has all of its data is the same cluster, also under another id.
+    private Checked endIfBack(Checked checked, ClusterState seen) {
+        var lost = checked.lost().orElse(null);
+        if (lost == null || !lost.isBackIn(seen)) {
+            return checked;
+        }
+        var change = new StoredTrail.NewId(
+                clock.now(), lost.mark().sighting().cluster(), lost.found().cluster());
+        var trail = change.before().equals(change.after())
+                ? checked.trail()
+                : checked.trail().with(change);
+        return new Checked(checked.result(), Optional.empty(), trail);
+    }
+
+    /// Notes that the cluster has all keys and values of the lost history up to this revision. The next check ends the
+    /// break if that is all of it.
+    synchronized void noteShared(Inventory cluster, HistoryBreak compared, long revision) {
+        var memory = recall(cluster);
+        var lost = memory.lost().filter(open -> open.latest().equals(compared.latest()));
+        if (lost.isPresent() && memory.mark().isPresent()) {
+            marks.saveBreak(
+                    cluster.name(),
+                    MarkText.of(lost.get().sharedUpTo(revision), memory.epoch().rebuiltBy()),
+                    MarkText.of(memory.mark().get(), memory.epoch().name()));
+        }
     }
 
     /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
@@ -205,7 +250,11 @@ public final class RevisionTracker {
         }
         var name = cluster.name();
         var epoch = memory.epoch();
-        if (checked.lost().equals(memory.lost())) {
+        var hasNewId = !checked.trail().newIds().equals(memory.trail().newIds());
+        if (!checked.trail().equals(memory.trail()) && !marks.saveTrail(name, checked.trail()) && hasNewId) {
+            return false;
+        }
+        if (checked.lost().equals(memory.lost()) && !hasNewId) {
             marks.saveMark(name, MarkText.of(next, epoch.name()));
         } else {
             checked.lost()
@@ -221,7 +270,7 @@ public final class RevisionTracker {
                     MarkText.of(next, epoch.with(checked.lost()).name()));
         }
         if (!memory.mark().equals(Optional.of(next))) {
-            saveSighting(name, next.sighting(), memory);
+            saveSighting(name, next.sighting(), hasNewId ? recall(cluster) : memory);
         }
         return true;
     }
@@ -300,7 +349,8 @@ public final class RevisionTracker {
 
     private Memory recall(Inventory cluster) {
         var runs = lineages.readPastRuns(cluster.name());
-        var lineage = LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()));
+        var trail = marks.readTrail(cluster.name());
+        var lineage = LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()), trail);
         var replacement = findLast(runs, PastRun::replacesHistory);
         var stored = marks.readBreak(cluster.name());
         var lastBreak = stored.flatMap(MarkText::toLostHistory);
@@ -331,7 +381,7 @@ public final class RevisionTracker {
                         && run.touched()
                         && !run.state().isOver())
                 .toList();
-        return new Memory(lineage, mark, lost, epoch, rebuilding);
+        return new Memory(lineage, mark, lost, epoch, rebuilding, trail);
     }
 
     /// A recovery voids the earlier mark. If it then halts because its data is gone, only its own evidence shows that.

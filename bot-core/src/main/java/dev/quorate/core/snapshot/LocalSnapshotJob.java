@@ -245,8 +245,8 @@ final class LocalSnapshotJob {
         var onDisk = index.diskCatalog();
         var snapshotFinder = new ExpiredSnapshotFinder(
                 schedule, one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
-        var expiredHere = snapshotFinder.findExpired(onDisk);
-        var expiredEverywhere = snapshotFinder.findExpired(index.catalog());
+        var expiredHere = snapshotFinder.findExpired(index.filesAlone());
+        var expiredEverywhere = snapshotFinder.findExpired(index.withoutObservation());
         for (var file : onDisk.all()) {
             if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
                 cancel.throwIfCanceled();

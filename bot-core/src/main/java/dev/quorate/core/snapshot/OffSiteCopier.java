@@ -262,7 +262,7 @@ final class OffSiteCopier {
                 || (one.isScheduled()
                         && series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
-        var expired = new ExpiredSnapshotFinder(schedule, isOwn, Set.of()).findExpired(index.catalog());
+        var expired = new ExpiredSnapshotFinder(schedule, isOwn, Set.of()).findExpired(index.withoutObservation());
         var hasDeleted = false;
         for (var copy : there.undamaged().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {

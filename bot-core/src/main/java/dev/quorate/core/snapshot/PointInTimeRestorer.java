@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.port.Cancellation;
@@ -85,11 +86,11 @@ final class PointInTimeRestorer {
         try {
             return reading.run(catalog -> {
                 var seen = index.withoutObservation().with(index.scheduleState().with(toState(catalog)));
-                var question = LatestRestoreGuard.findRefusal(seen, Optional.empty());
+                var question = LatestRestoreGuard.findRefusal(seen, Survey.chooseRestore(seen), Optional.empty());
                 if (question.isPresent()) {
                     return new SnapshotProvider.Failed(question.get());
                 }
-                var best = RestoreChoice.of(seen).map(RestoreChoice::best);
+                var best = Survey.chooseRestore(seen).map(RestoreChoice::best);
                 var span = best.flatMap(one -> seen.schedule()
                         .changeLog()
                         .findSpanOf(one.snapshot())

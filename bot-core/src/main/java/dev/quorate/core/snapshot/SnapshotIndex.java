@@ -89,9 +89,12 @@ final class SnapshotIndex {
 
     /// All that is known without asking the cluster.
     ClusterState withoutObservation() {
-        return new ClusterState(ports.cluster(), clock.now(), List.of(), List.of(), files())
-                .with(lineage())
-                .with(scheduleState());
+        return filesAlone().with(lineage()).with(scheduleState());
+    }
+
+    /// What the files on the bot's disk say by themselves.
+    ClusterState filesAlone() {
+        return new ClusterState(ports.cluster(), clock.now(), List.of(), List.of(), files());
     }
 
     void setFault(Fault fault, Optional<String> why) {
@@ -109,7 +112,7 @@ final class SnapshotIndex {
 
     /// As it would be without the off-site storage.
     SnapshotCatalog diskCatalog() {
-        return new SnapshotCatalog(files(), Optional.empty(), Lineage.UNKNOWN, clock.now());
+        return filesAlone().catalog();
     }
 
     /// As it would be without the bot's disk.

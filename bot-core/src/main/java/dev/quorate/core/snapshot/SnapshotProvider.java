@@ -5,8 +5,10 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.keys.KeyStager;
+import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -44,6 +46,12 @@ public interface SnapshotProvider {
     /// Like `summarizeChanges`, from the history that etcd has not compacted yet.
     default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
         throw new IOException("this cluster does not send its changes");
+    }
+
+    /// Reads the keys of a moment from the change log alone. Empty if that does not reach it.
+    default <T> Optional<T> readLoggedKeys(ClusterName cluster, RestorePoint point, PastKeys.Reading<T> reading)
+            throws IOException {
+        return Optional.empty();
     }
 
     /// Copies the keys that a request would bring back, which may take long.

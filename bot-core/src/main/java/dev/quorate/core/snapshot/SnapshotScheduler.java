@@ -11,6 +11,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.keys.KeyStager;
+import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -319,6 +320,13 @@ public final class SnapshotScheduler implements SnapshotProvider {
         } finally {
             activeRestores.decrementAndGet();
         }
+    }
+
+    @Override
+    public <T> Optional<T> readLoggedKeys(ClusterName cluster, RestorePoint point, PastKeys.Reading<T> reading)
+            throws IOException {
+        var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
+        return changeLog.isPresent() ? changeLog.get().readKeys(point, _ -> {}, reading) : Optional.empty();
     }
 
     /// One request at a time, because each needs memory for the names of its keys.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,5 +180,21 @@ final class ChangeLogCatalogTest {
         files.keySet().removeIf(file -> file.to().equals(minute(70)));
 
         assertThat(spans()).containsExactly("35-60 [s35]");
+    }
+
+    @Test
+    void a_restore_keeps_the_earlier_changes_for_another_week() {
+        log(LogTimeline.StartReason.FIRST, 0, 30, 0);
+        snapshot(5, 0);
+        snapshot(25, 0);
+        var day = Duration.ofDays(1).toMinutes();
+        var restored = new LogTimeline(6 * day, minute(6 * day), new ClusterId(8), LogTimeline.StartReason.BREAK);
+        files.put(new ChangeLogFile(restored, 1001, 1010, minute(6 * day), minute(6 * day + 10)), 100L);
+        snapshots.addFirst(new Snapshot(minute(6 * day + 1), "restored", 1, "", 1001)
+                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(8))));
+
+        assertThat(expired(1000, 13 * day - 1)).isEmpty();
+        assertThat(expired(300, 12 * day)).as("the size still counts").containsExactly(10L);
+        assertThat(expired(1000, 13 * day + 1)).containsExactly(10L, 20L, 30L);
     }
 }

@@ -129,6 +129,7 @@ class CopyTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void what_a_restore_has_set_aside_or_left_behind_is_not_offered_again() {
         var given = new AsideCopy(Scene.address(1), "/var/lib/etcd/member.quorate-20261122T021140Z", 900);
         var unknown = new AsideCopy(Scene.address(2), "/var/lib/etcd/member.old", 800);

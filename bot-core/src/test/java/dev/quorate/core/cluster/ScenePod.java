@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,6 +10,11 @@ public final class ScenePod {
     private ScenePod() {}
 
     public static Optional<HostView.Owner> of(String uid, String image, PodFacts.State state, PodRepairFacts repair) {
+        return of(uid, image, state, repair, Optional.empty());
+    }
+
+    public static Optional<HostView.Owner> of(
+            String uid, String image, PodFacts.State state, PodRepairFacts repair, Optional<Instant> claimCreated) {
         var set = new StatefulSetFacts(
                 new StatefulSetName("store", "etcd"),
                 Optional.empty(),
@@ -44,7 +50,7 @@ public final class ScenePod {
                 state,
                 Optional.empty(),
                 0);
-        var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false);
+        var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false, claimCreated);
         var pod = new PodFacts(
                 "etcd-1", 1, set, template, Optional.of(status), Optional.of(claim), List.of(), List.of(), repair);
         return Optional.of(new HostView.Pod(pod));

@@ -125,9 +125,9 @@ final class DataCausesTest {
     @Test
     void a_whole_database_beside_a_damaged_log_is_saved_before_a_restore() {
         var scene = Scene.of(1).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
-        var finding =
-                new BrokenHost(scene, 1).where(host -> host.damaged = true).finding("wal-damaged");
-        assertThat(commands(finding)).containsExactly("cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged");
+        assertThat(new BrokenHost(scene, 1).where(host -> host.damaged = true).advice())
+                .containsExactly(
+                        "cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged", "restore cluster from a.db");
     }
 
     @Test

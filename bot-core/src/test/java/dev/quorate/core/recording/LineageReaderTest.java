@@ -47,7 +47,7 @@ final class LineageReaderTest {
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
-        return LineageReader.derive(List.of(runs), pinned, Optional.empty());
+        return LineageReader.derive(List.of(runs), pinned, Optional.empty(), StoredTrail.parse(""));
     }
 
     @Test

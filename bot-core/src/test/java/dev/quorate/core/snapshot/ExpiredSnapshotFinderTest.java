@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Proof;
@@ -74,7 +76,9 @@ final class ExpiredSnapshotFinderTest {
 
     private void prune(String... inUse) {
         var catalog = catalog();
-        var expired = new ExpiredSnapshotFinder(schedule, Snapshot::isScheduled, Set.of(inUse)).findExpired(catalog);
+        var expired = new ExpiredSnapshotFinder(schedule, Snapshot::isScheduled, Set.of(inUse))
+                .findExpired(new ClusterState(
+                        new ClusterName("prod"), START.plusSeconds(21_600L * taken), List.of(), List.of(), folder));
         folder.clear();
         catalog.all().stream().filter(one -> !expired.contains(one.fileName())).forEach(folder::add);
     }
@@ -255,5 +259,19 @@ final class ExpiredSnapshotFinderTest {
         keepFourWithLog(Duration.ofHours(6));
 
         assertThat(week(_ -> 50, restored(100))).containsExactly("/28", "/27", "/26", "/25");
+    }
+
+    @Test
+    void the_snapshots_from_before_a_restore_stay_for_a_week() {
+        add(10, restored(10));
+        add(20, restored(10));
+        add(30, restored(10));
+        var restoredAt =
+                new Provenance.History(false, Optional.of(START.plusSeconds(21_600L * taken + 60)), Optional.empty());
+        UnaryOperator<Provenance> later =
+                known -> restored(10).apply(known).from(new ClusterId(2)).with(restoredAt);
+
+        assertThat(week(step -> 200 + step, later)).containsExactly("/31", "/30", "/3", "/2");
+        assertThat(week(step -> 300 + step, later)).containsExactly("/59", "/58", "/3");
     }
 }

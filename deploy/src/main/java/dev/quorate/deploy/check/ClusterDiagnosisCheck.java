@@ -56,7 +56,8 @@ public final class ClusterDiagnosisCheck {
     private static Map<ClusterName, Lineage> readLineages(Configuration configuration) {
         try (var audit = OpenStore.openReadOnly(configuration.store())) {
             var recorded = new LineageReader(audit);
-            return configuration.inventories().stream().collect(Collectors.toMap(Inventory::name, recorded::read));
+            return configuration.inventories().stream()
+                    .collect(Collectors.toMap(Inventory::name, cluster -> recorded.read(cluster, audit.outbox())));
         } catch (StoreException e) {
             LOG.debug("the preflight checks go without the audit record", e);
             return Map.of();

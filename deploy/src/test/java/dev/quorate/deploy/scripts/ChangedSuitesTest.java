@@ -29,7 +29,8 @@ final class ChangedSuitesTest {
             crashes        options  -Dseconds=12
             crashes/first  takes    300
             crashes/first  options  -Dfirst
-            crashes/first  tests    KillTest
+            crashes/first  first    detect/*
+                crashes/first  tests    KillTest
             crashes/rest   takes    300
             crashes/rest   tests    others
             crashes/hosts  takes    300
@@ -57,6 +58,16 @@ final class ChangedSuitesTest {
 
         assertThat(choice()).containsExactly("crashes/rest", "store", "crashes/hosts");
         assertThat(choice("HEAD")).startsWith("store");
+    }
+
+    @Test
+    void one_changed_file_puts_a_piece_before_the_suites_with_many() throws IOException, InterruptedException {
+        for (var file : List.of(
+                "chat/A.java", "chat/B.java", "store/A.java", "store/B.java", "runner/A.java", "detect/A.java")) {
+            checkout.write(file, "");
+        }
+
+        assertThat(choice("HEAD")).startsWith("crashes/first");
     }
 
     @Test

@@ -75,7 +75,7 @@ final class ReleasedRestoresTest {
         var restored = ReleasedStore.newest(journal, cluster).request().plan().clusterId();
         var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
 
-        var lineage = new LineageReader(journal).read(pinned);
+        var lineage = new LineageReader(journal).read(pinned, journal.outbox());
 
         assertThat(lineage.had()).containsExactly(FIRST, restored);
         assertThat(lineage.accepts(restored)).isTrue();

@@ -67,8 +67,13 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place, StartingVersion 
                         RefusalCode.UNSUPPORTED_INSTALLATION,
                         "I cannot find etcd's data in any folder of the host " + place.address() + ".",
                         Remedy.ofCommand("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
-                                .thenByHand("Then mount a folder at "
-                                        + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member.")
+                                .thenByHand("Then mount a folder of the host at "
+                                        + unit.setting("ETCD_DATA_DIR").orElse("")
+                                        + (unit.supervisor() instanceof StaticPod
+                                                ? ", as a hostPath in " + Container.MANIFEST
+                                                : "")
+                                        + ". That restarts etcd with the data in that folder, so ask "
+                                        + BotCommand.DIAGNOSE + " afterwards.")
                                 .withCaution("Do not stop that container: its data may be deleted with it.")));
     }
 

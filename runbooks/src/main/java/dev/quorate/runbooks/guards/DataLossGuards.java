@@ -21,6 +21,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -42,7 +43,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
             return Optional.of(refusals.refuse(
                     RefusalCode.DATA_AT_RISK,
                     host + " has v2 keys that the other members have lost.",
-                    copies.rescueRemedy(host)));
+                    Remedy.diagnose()));
         }
         if (copies.runningWithLostData().contains(host)) {
             return Optional.of(refusals.refuse(
@@ -70,7 +71,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 Copies.isUnique(copies.standing(host)),
                 RefusalCode.DATA_AT_RISK,
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                withStop(host, copies.rescueRemedy(host))
+                withStop(host, RebuildAdvice.remedy(host, now.seen()))
                         .thenByHand("To discard that data instead, move " + dataDirectory(host)
                                 + "/member away yourself and ask again.")
                         .keepingStopped(host));
@@ -246,8 +247,9 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         var copies = new Copies(seen, health);
         return copies.unique().stream()
                 .filter(host -> !survivor.equals(Optional.of(host)))
-                .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there. To save that data, ask " + copies.rescueCommand(host) + ".")
+                .map(host ->
+                        host + " has data that the cluster lacks: " + copies.words(host) + ". Keep etcd stopped there. "
+                                + RebuildAdvice.remedy(host, seen).inOneLine())
                 .toList();
     }
 

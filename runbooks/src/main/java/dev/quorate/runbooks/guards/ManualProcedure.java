@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RaftLogReplay;
@@ -23,6 +22,8 @@ import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -37,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -204,20 +204,24 @@ public final class ManualProcedure {
     }
 
     private Optional<Refusal> refuseIfBehind(KnownPeer from) {
-        var own = seen.answered().stream()
-                .filter(view -> from.isNamed(view.endpoint().host()))
-                .findFirst();
-        Function<EndpointView.Answered, Copy> copy = view -> Copy.of(view.status(), seen.lineage());
-        return own.map(copy)
-                .flatMap(mine -> Copy.furthestFirst(seen.answered(), copy.andThen(Optional::of)).stream()
-                        .filter(view -> copy.apply(view).isAheadOf(mine))
-                        .findFirst()
-                        .map(best -> refusals.refuse(
-                                RefusalCode.DATA_AT_RISK,
-                                best.endpoint().host() + " has newer data than " + from.host() + ": "
-                                        + copy.apply(best).words() + ", compared with " + mine.words() + ".",
-                                Remedy.ofCommand(
-                                        BotCommand.recover(best.endpoint().address())))));
+        var survey = Survey.of(seen);
+        for (var own : seen.addresses().stream()
+                .filter(host -> from.isNamed(host.value()))
+                .toList()) {
+            var best = survey.listMembersAheadOf(own).stream().findFirst();
+            if (best.isPresent()) {
+                return Optional.of(refusals.refuse(
+                        RefusalCode.DATA_AT_RISK,
+                        best.get() + " has newer data than " + from.host() + ": " + describeData(best.get())
+                                + ", compared with " + describeData(own) + ".",
+                        Remedy.ofCommand(new RebuildCommands(seen).recover(best.get()))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String describeData(Address host) {
+        return Copy.on(host, seen).orElseThrow().words();
     }
 
     /// In a split, people have chosen the side, and the others' revisions do not matter.

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -115,8 +116,8 @@ public final class AcceptDataLoss extends BuiltInRunbook {
         copies.unique()
                 .forEach(host -> remarks.add(
                         Remark.Kind.DATA_RISK,
-                        host + " still has data that the cluster lacks. " + copies.rescueCommand(host)
-                                + " would bring it back. Keep etcd stopped there."));
+                        host + " still has data that the cluster lacks. " + BotCommand.DIAGNOSE
+                                + " says how to bring it back. Keep etcd stopped there."));
         var unread = health.downVoters().stream()
                 .map(Member::address)
                 .filter(host -> copies.standing(host) instanceof Copies.Unread
@@ -134,15 +135,13 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         Remark.Kind.DATA_RISK,
                         "The snapshot " + snapshot.fileName() + " (revision " + snapshot.revision()
                                 + ") has data that the cluster lacks. I will no longer advise restoring it."));
-        new KeptCopies(seen)
-                .restoresAheadOf(Copy.of(health, seen)).stream()
-                        .filter(reach ->
-                                reach.usesLog() && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST)
-                        .findFirst()
-                        .ifPresent(reach -> remarks.add(
-                                Remark.Kind.DATA_RISK,
-                                "My change log has the lost data up to " + reach.describe()
-                                        + ". I will no longer advise restoring it."));
+        Survey.of(seen).listRestoresOfLostData().stream()
+                .filter(reach -> reach.usesLog() && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST)
+                .findFirst()
+                .ifPresent(reach -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        "My change log has the lost data up to " + reach.describe()
+                                + ". I will no longer advise restoring it."));
         remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
         remarks.add(
                 Remark.Kind.AFTERWARDS,

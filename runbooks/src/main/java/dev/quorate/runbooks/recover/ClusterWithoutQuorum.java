@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
@@ -20,8 +19,9 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
-import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Candidate;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,13 +52,26 @@ public final class ClusterWithoutQuorum {
     /// Found once, because for a pod that takes a search through its log.
     private final List<SurvivingMember> hostsWithWal;
 
+    private final Survey survey;
+    private final List<SurvivingMember> survivors;
+
     public ClusterWithoutQuorum(ClusterState seen) {
         this.seen = seen;
+        survey = Survey.of(seen);
         hostsWithWal = findHostsWithWal();
+        survivors = hasSplitBrain()
+                ? hostsWithWal
+                : hostsWithWal.stream()
+                        .filter(one -> !survey.hasOutdatedId(one.address()))
+                        .toList();
     }
 
     ClusterState seen() {
         return seen;
+    }
+
+    Survey survey() {
+        return survey;
     }
 
     /// Returns the hosts that have an endpoint or hold a log. A proxy at an endpoint is not a member.
@@ -109,7 +121,6 @@ public final class ClusterWithoutQuorum {
 
     /// Names the endpoints that do not count as members, and the logs that do not count as survivors.
     List<String> remarks() {
-        var survivors = survivors();
         var outdated = hostsWithWal().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty() && !one.isUnread())
                 .map(one -> one.address() + " has data from before a restore: " + one.describeDataExtent()
@@ -136,14 +147,7 @@ public final class ClusterWithoutQuorum {
     /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an
     /// id that gives way to another are left out. In a split, people decide that.
     List<SurvivingMember> survivors() {
-        var all = hostsWithWal();
-        Predicate<ClusterId> isSuperseded = id ->
-                all.stream().anyMatch(other -> isSupersededBy(id, other.log().cluster(), all));
-        return hasSplitBrain()
-                ? all
-                : all.stream()
-                        .filter(one -> !isSuperseded.test(one.log().cluster()))
-                        .toList();
+        return survivors;
     }
 
     String describeSurvivors() {
@@ -169,49 +173,18 @@ public final class ClusterWithoutQuorum {
         return !Whereabouts.ofVotersIfAllMoved(seen).isEmpty();
     }
 
-    private boolean isSupersededBy(ClusterId id, ClusterId rival, List<SurvivingMember> all) {
-        if (rival.equals(id)) {
-            return false;
-        }
-        var isOutdated = withClusterId(id, all)
-                .allMatch(one -> withClusterId(rival, all).anyMatch(other -> one.isOutdatedBy(other, seen.lineage())));
-        return isOutdated
-                || (seen.health() instanceof ClusterHealth.Clear health
-                        && health.id().equals(id)
-                        && hasUniqueData(rival, health, all));
-    }
-
-    private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<SurvivingMember> all) {
-        var unique = new Copies(seen, health).unique();
-        return withClusterId(id, all).anyMatch(one -> one.isUnread() || unique.contains(one.address()));
-    }
-
-    private static Stream<SurvivingMember> withClusterId(ClusterId id, List<SurvivingMember> all) {
-        return all.stream().filter(one -> one.log().cluster().equals(id));
-    }
-
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
     List<SurvivingMember> hostsWithWal() {
         return hostsWithWal;
     }
 
     private List<SurvivingMember> findHostsWithWal() {
-        var expected = expectedClusterId();
-        var all = seen.hosts().stream()
-                .flatMap(host -> Launcher.of(host, seen).stream())
-                .flatMap(place -> SurvivingMember.findOn(place, seen, expected).stream())
-                .filter(one -> !seen.isRetired(one.address()) && !seen.holdsForeignRestore(one.address()))
+        return survey.members().stream()
+                .filter(one ->
+                        one.condition() != Candidate.Condition.RETIRED && one.history() != Candidate.History.FOREIGN)
+                .flatMap(one -> one.host().flatMap(seen::host).flatMap(host -> Launcher.of(host, seen)).stream())
+                .flatMap(place -> SurvivingMember.findOn(place, seen, expectedClusterId()).stream())
                 .toList();
-        return Copy.furthestFirst(
-                all.stream().filter(one -> !isDamagedRival(one, all)).toList(), SurvivingMember::copy);
-    }
-
-    /// An unread volume is assumed to have the current cluster id. If it is damaged, that must not rule out older data
-    /// that was read, because nobody can move its files aside before a run has given it a helper.
-    private boolean isDamagedRival(SurvivingMember one, List<SurvivingMember> all) {
-        return one.isUnread()
-                && all.stream().anyMatch(other -> other.isOutdatedBy(one, seen.lineage()))
-                && BlockingFindings.hasUnusableData(one.address(), seen);
     }
 
     /// The id under which the data that is sought was written; zero if the bot has never seen the cluster.

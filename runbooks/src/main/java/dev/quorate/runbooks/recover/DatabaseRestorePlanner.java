@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.DiskSpace;
@@ -70,8 +71,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                                 describeRole() + ", so only its database file can be used. That file lacks "
                                         + log.describe() + ". " + voter.address()
                                         + " has these writes, and a recovery from that host would keep them.",
-                                Remedy.ofCommand(
-                                        BotCommand.recover(voter.address()).losing(cluster.unreachedAddresses())))));
+                                Remedy.ofCommand(new RebuildCommands(cluster.seen()).recover(voter.address())))));
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -52,7 +53,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                 : "If they are off and stay off, restore without them.";
         // As `diagnose` says it, so that the advisor knows its own advice and does not repeat it.
         var word = ask.word("SNAPSHOT");
-        var asked = RestoreChoice.of(cluster.seen())
+        var asked = Survey.chooseRestore(cluster.seen())
                 .map(RestoreChoice::best)
                 .filter(best -> word.equalsIgnoreCase("latest")
                         || cluster.seen()

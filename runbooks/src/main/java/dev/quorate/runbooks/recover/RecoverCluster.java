@@ -9,12 +9,12 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.MisplacedWalCause;
-import dev.quorate.core.detect.loss.RebuildSource;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -147,7 +147,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                     RefusalCode.DATA_UNUSABLE,
                     "The data on " + host + " is empty or from before a restore. The newest data is on "
                             + best.address() + ": " + best.describeDataExtent() + ".",
-                    Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
+                    Remedy.ofCommand(new RebuildCommands(cluster.seen()).recover(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.refuse(
@@ -157,8 +157,8 @@ public final class RecoverCluster extends BuiltInRunbook {
                             ? adviseRestore(cluster)
                             : Remedy.ofCommand(
                                     cluster.describeSurvivors(),
-                                    new RebuildSource(cluster.seen())
-                                            .recoverCommand(survivors.getFirst().address())));
+                                    new RebuildCommands(cluster.seen())
+                                            .recover(survivors.getFirst().address())));
         }
         if (survivors.size() == 1
                 && BlockingFindings.findDatabaseDamage(host, cluster.seen()).isPresent()) {
@@ -260,7 +260,7 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
         var restore =
-                RestoreChoice.of(cluster.seen()).map(choice -> choice.best().command());
+                Survey.chooseRestore(cluster.seen()).map(choice -> choice.best().command());
         return cluster.unreachedHosts().isEmpty()
                 ? Remedy.ofCommand(
                         "No other host has any data either, so only a snapshot is left."
@@ -286,22 +286,24 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Planned planIfMostData(List<SurvivingMember> others, ForceNewClusterPlanner start) {
         var chosen = start.chosen();
-        for (var more : others) {
-            if (more.isAheadOf(chosen)) {
-                var why = more.address() + " has newer data than " + chosen.address() + ": " + more.describeDataExtent()
-                        + ", compared with " + chosen.describeDataExtent() + ".";
-                var recover = new RebuildSource(start.cluster().seen()).recoverCommand(more.address());
-                var otherwise = "If the data on " + more.address()
-                        + " turns out to be unusable, rename its `member` directory (do not delete it), and ask"
-                        + " again.";
-                return start.refusals()
-                        .refuse(
-                                RefusalCode.DATA_AT_RISK,
-                                why,
-                                Remedy.ofCommand(recover).thenByHand(otherwise));
-            }
+        var survey = start.cluster().survey();
+        var more = survey.listMembersAheadOf(chosen.address()).stream()
+                .flatMap(host -> SurvivingMember.findAt(host, others).stream())
+                .findFirst()
+                .orElse(null);
+        if (more == null) {
+            return start.plan();
         }
-        return start.plan();
+        var why = more.address() + " has newer data than " + chosen.address() + ": " + more.describeDataExtent()
+                + ", compared with " + chosen.describeDataExtent() + ".";
+        var otherwise = "If the data on " + more.address()
+                + " turns out to be unusable, rename its `member` directory (do not delete it), and ask again.";
+        // Where each copy is behind another, only the diagnosis can offer the choice.
+        var remedy = survey.listMembersAheadOf(more.address()).isEmpty()
+                ? Remedy.ofCommand(new RebuildCommands(survey.seen()).recover(more.address()))
+                        .thenByHand(otherwise)
+                : Remedy.diagnose();
+        return start.refusals().refuse(RefusalCode.DATA_AT_RISK, why, remedy);
     }
 
     private static Refusal refuseIncomparable(

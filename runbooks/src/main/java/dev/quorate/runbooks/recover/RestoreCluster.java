@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.loss.OwnBackup;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.LatestRestoreGuard;
@@ -83,7 +84,8 @@ public final class RestoreCluster extends BuiltInRunbook {
                     .orElseGet(() -> refuseUnknownSnapshot(seen, word, refusals));
         }
         if (word.equalsIgnoreCase("latest")) {
-            var question = LatestRestoreGuard.findRefusal(seen, standIn.isPresent() ? Optional.empty() : snapshot);
+            var question = LatestRestoreGuard.findRefusal(
+                    seen, Survey.chooseRestore(seen), standIn.isPresent() ? Optional.empty() : snapshot);
             if (question.isPresent()) {
                 return question.get();
             }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import java.time.Duration;
@@ -40,7 +41,7 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
     static Optional<RestoredMoment> ofWord(String word, ClusterState seen) {
         var log = seen.schedule().changeLog();
         if (word.equalsIgnoreCase("latest")) {
-            return RestoreChoice.of(seen)
+            return Survey.chooseRestore(seen)
                     .map(RestoreChoice::best)
                     .filter(RestoreReach::usesLog)
                     .flatMap(best -> log.findSpanOf(best.snapshot())

@@ -4,13 +4,13 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -44,7 +44,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                         RefusalCode.DATA_AT_RISK,
                         "The cluster has a quorum, and " + host + " has data that the cluster lacks: "
                                 + copies.words(host) + ".",
-                        copies.rescueRemedy(host).keepingStopped(host)));
+                        RebuildAdvice.remedy(host, seen()).keepingStopped(host)));
     }
 
     Optional<Refusal> findRefusal(RefusalFactory refusals) {
@@ -133,7 +133,8 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         }
         var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()
-                || Copy.of(snapshot, seen().lineage()).isAheadOf(Copy.of(health, seen()));
+                || cluster.survey().listRestoresOfLostData().stream()
+                        .anyMatch(reach -> reach.snapshot().equals(snapshot));
         var revision = moment.isPresent() ? moment.get().revision() : Optional.of(snapshot.revision());
         var reading = revision.isPresent() && snapshot.provenance().cluster().equals(Optional.of(health.id()))
                 ? " If only some keys are wrong, `etcdctl get KEY --rev=" + revision.get() + "` reads what "

@@ -2,13 +2,13 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -230,7 +230,7 @@ record SnapshotRestorePlanner(
         if (one.isUnread()) {
             return Remark.of(
                     Remark.Kind.DATA_RISK,
-                    one.describe() + ", so " + BotCommand.recover(one.address())
+                    one.describe() + ", so " + new RebuildCommands(cluster.seen()).recover(one.address())
                             + " may lose fewer writes. I read it before I move any data, and halt if it has "
                             + (servingCluster().isPresent()
                                     ? "writes that the running cluster lacks."
@@ -257,7 +257,8 @@ record SnapshotRestorePlanner(
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
                         one.describe() + ". That data may be newer than the snapshot, so "
-                                + BotCommand.recover(one.address()) + " may lose fewer writes than this restore.");
+                                + new RebuildCommands(cluster.seen()).recover(one.address())
+                                + " may lose fewer writes than this restore.");
     }
 
     private Optional<ServingClusterRestore> servingCluster() {

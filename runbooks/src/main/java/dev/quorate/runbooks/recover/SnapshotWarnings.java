@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
@@ -16,6 +15,7 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import java.util.ArrayList;
@@ -147,18 +147,12 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
     /// Warns of each copy outside the members that has newer data than the one that a plan keeps.
     static Remarks warnOfNewerCopies(ClusterState seen, Copy kept) {
         var remarks = new Remarks.Builder();
-        remarks.addAll(toRemarks(new KeptCopies(seen).warnings(kept)));
+        remarks.addAll(new NewerCopyWarnings(seen, kept).list(_ -> true, seen.before()));
         if (kept.timeline() == Copy.Timeline.CURRENT
                 && seen.catalog().findOfLostHistory().isPresent()) {
             remarks.add(LOSS_STAYS_OPEN);
         }
         return remarks.build();
-    }
-
-    private static Remarks toRemarks(List<String> warnings) {
-        return new Remarks(warnings.stream()
-                .map(text -> Remark.of(Remark.Kind.DATA_RISK, Remark.parse(text).words()))
-                .toList());
     }
 
     private List<String> warnOfSnapshotData(SnapshotCatalog catalog) {
@@ -249,16 +243,17 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                         .filter(span -> span.cluster().equals(then.cluster())
                                 && span.last().revision() >= then.revision())
                         .isEmpty());
-        var afterLoss = catalog.bestToRestore()
+        var afterLoss = Survey.chooseRestore(seen)
+                .map(choice -> choice.best().snapshot())
                 .filter(best -> best.provenance().history().precedesBreak())
                 .map(catalog::newerThan)
                 .orElse(List.of());
-        return toRemarks(new KeptCopies(seen.with(sighting))
-                .warnings(
-                        restoredData(),
+        return new NewerCopyWarnings(seen, restoredData())
+                .list(
                         one -> catalog.findFlaw(one).isEmpty()
                                 && !isOfSameSpan(one)
                                 && !afterLoss.contains(one)
-                                && loss.filter(lost -> lost.isBefore(one)).isEmpty()));
+                                && loss.filter(lost -> lost.isBefore(one)).isEmpty(),
+                        sighting);
     }
 }

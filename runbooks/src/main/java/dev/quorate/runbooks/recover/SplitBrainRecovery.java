@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.detect.loss.RebuildSource;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;
@@ -60,7 +60,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                     RefusalCode.DATA_UNUSABLE,
                     "I see no data to keep on " + side.joinHosts() + ". The cluster is split into these sides: "
                             + describeSides() + ".",
-                    Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
+                    Remedy.ofCommand(new RebuildCommands(seen()).recover(best.source()))));
         }
         return split.sides().stream()
                 .flatMap(one -> refuseUnstoppable(one, refusals).or(() -> refuseForeignSide(one, refusals)).stream())

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
@@ -187,12 +186,6 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
 
     boolean isOverruledBy(SurvivingMember other) {
         return other.compareCopies(Copy::overrules, this);
-    }
-
-    /// Whether its cluster id gives way to the other's. The ids decide that even for data that could not be read.
-    boolean isOutdatedBy(SurvivingMember other, Lineage lineage) {
-        return copy.orElseGet(() -> Copy.unread(log.cluster(), lineage))
-                .isOutdatedBy(other.copy.orElseGet(() -> Copy.unread(other.log.cluster(), lineage)));
     }
 
     private boolean compareCopies(BiPredicate<Copy, Copy> comparison, SurvivingMember other) {

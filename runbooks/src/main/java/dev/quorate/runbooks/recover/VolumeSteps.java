@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Remark;
@@ -73,7 +73,7 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         var lineage = seen().lineage();
         var known = Stream.concat(
                         seen().before().stream().map(then -> Copy.of(then, lineage)),
-                        RestoreChoice.of(seen()).stream()
+                        Survey.chooseRestore(seen()).stream()
                                 .map(choice -> choice.best().toCopy(lineage)))
                 .filter(copy -> copy.cluster().equals(Optional.of(chosen.log().cluster())))
                 .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT);

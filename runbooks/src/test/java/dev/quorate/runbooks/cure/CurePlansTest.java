@@ -136,7 +136,7 @@ class CurePlansTest {
                 noStart("it runs", SceneFactory.OLD.of(3), "is already running on 10.0.1.2"),
                 noStart("it is wiped", SceneFactory.OLD.dead(3, 2), "holds no etcd data"),
                 noStart("it began anew under its old id", stop(stopped(), 2, 1), "with an empty data directory"),
-                noStart("it is ahead", stop(stopped(), 2, 90), "`recover cluster from 10.0.1.2`"),
+                noStart("it is ahead", stop(stopped(), 2, 90), "Keep etcd stopped on 10.0.1.2. Ask `diagnose`."),
                 noStart(
                         "it has another history",
                         stopped().host(2, host -> host.holds(40, 50, Shared.NO)),
@@ -167,11 +167,11 @@ class CurePlansTest {
                 noStart(
                         "no quorum, and it is ahead of the one that runs",
                         stop(withoutQuorum(), 2, 90),
-                        "`recover cluster from 10.0.1.2`"),
+                        "Keep etcd stopped on 10.0.1.2. Ask `diagnose`."),
                 noStart(
                         "no quorum, and two would outvote the furthest",
                         stop(withoutQuorum(), 3, 90),
-                        "`recover cluster from 10.0.1.3`"),
+                        "Keep etcd stopped on 10.0.1.2. Ask `diagnose`."),
                 noStart("no quorum, and it is empty", stop(withoutQuorum(), 2, 1), "with an empty data directory"),
                 noStart(
                         "no quorum, and the one that runs began later",

@@ -68,7 +68,7 @@ class CureRunsTest {
         bot.says("alice", "abort");
         bot.awaits(RunState.FAILED);
 
-        assertThat(halt.text()).contains("recover cluster from 10.0.1.3");
+        assertThat(halt.text()).contains("while 10.0.1.3 has revision 41", "`diagnose`");
         assertThat(bot.kinds()).isEqualTo("Fence Mount UnmaskAndReload LockStart");
     }
 

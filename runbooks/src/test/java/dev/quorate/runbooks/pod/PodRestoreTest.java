@@ -74,7 +74,7 @@ class PodRestoreTest {
         stage.write();
         stage.wipe(1, 2);
 
-        assertThat(stage.run(RESTORE, RunState.NEEDS_PERSON)).contains("recover cluster from etcd-0");
+        assertThat(stage.run(RESTORE, RunState.NEEDS_PERSON)).contains("while etcd-0 has revision 51", "`diagnose`");
 
         stage.assertNoDataMoved();
         stage.say("abort", RunState.FAILED);

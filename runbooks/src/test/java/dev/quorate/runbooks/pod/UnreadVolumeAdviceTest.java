@@ -279,7 +279,7 @@ class UnreadVolumeAdviceTest {
         bot.pods.hold(0);
         bot.waitAWhile();
 
-        assertThat(run("replace member etcd-0")).contains("a different write", RECOVER);
+        assertThat(run("replace member etcd-0")).contains("a different write", "`diagnose`");
         assertThat(bot.kinds()).doesNotContain("RemoveMember", "SetAside");
     }
 

@@ -70,7 +70,7 @@ class TwoCameBackTest {
                     .contains(
                             "10.0.1.1 has data that the cluster lacks: the running cluster has revision 20, while"
                                     + " 10.0.1.1 has revision 41",
-                            "Keep etcd stopped there, and ask `recover cluster from 10.0.1.1`.");
+                            "Keep etcd stopped there, and ask `diagnose`.");
             assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload LockStart");
         }
     }

@@ -92,7 +92,7 @@ class UniqueDataTest {
                         .remarks())
                 .contains("WARNING: 10.0.1.1 has data that the cluster lacks: the running cluster has revision 1,"
                         + " while 10.0.1.1 has revision 298 (last written 01:32 UTC). Keep etcd stopped there."
-                        + " To save that data, ask `recover cluster from 10.0.1.1`.");
+                        + " A recovery rebuilds the cluster from that data. Ask `recover cluster from 10.0.1.1`.");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
@@ -218,8 +219,8 @@ final class RecordingBot implements AutoCloseable {
         var seen = lookWithoutDisks();
         var name = supplied instanceof SnapshotProvider.Ready ready ? ready.fileName() : Optional.<String>empty();
         return name.filter(_ -> word.equals("latest"))
-                .<Planned>flatMap(file ->
-                        LatestRestoreGuard.findRefusal(seen, seen.catalog().findByName(file)))
+                .<Planned>flatMap(file -> LatestRestoreGuard.findRefusal(
+                        seen, Survey.chooseRestore(seen), seen.catalog().findByName(file)))
                 .orElseGet(() -> supplied.applyTo(SnapshottingBot.plan(name.orElse(word), seen)));
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.rehearsal.SimulatedContents;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -394,9 +395,71 @@ final class LostHistoryTest {
     }
 
     @Test
-    void a_restore_by_hand_under_a_new_id_is_accepted_with_one_command() throws InterruptedException {
+    void a_restore_by_hand_that_has_every_write_is_no_loss() throws InterruptedException {
         bot.runs("save snapshot");
         machines.restoreByHand();
+        write(5);
+        bot.seconds(20);
+        bot.restarts();
+
+        assertThat(bot.calls()).isEmpty();
+        assertThat(ask("health")).startsWith(HEALTHY);
+        bot.runs("restart members");
+    }
+
+    @Test
+    void a_restore_by_hand_ends_a_loss_and_the_writes_in_between_are_named() throws InterruptedException {
+        var backup = new SimulatedContents(bot.cluster()).served().orElseThrow();
+        comeBackEmpty(1, 2, 3);
+        write(4);
+        bot.seconds(20);
+        machines.restoreByHand(backup, "by-hand");
+        bot.seconds(30);
+
+        assertThat(bot.calls()).singleElement().asString().contains(LOST);
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+        assertThat(ask("diagnose")).contains("It lacks what clients wrote between");
+    }
+
+    @Test
+    void data_that_comes_back_in_part_is_not_given_up_for_an_older_snapshot() throws InterruptedException {
+        bot.runs("save snapshot");
+        write(10);
+        var backup = new SimulatedContents(bot.cluster()).served().orElseThrow();
+        write(1);
+        bot.seconds(10);
+        comeBackEmpty(1, 2, 3);
+        write(4);
+        bot.seconds(20);
+        machines.restoreByHand(backup, "by-hand");
+        bot.seconds(30);
+
+        assertThat(ask("diagnose"))
+                .contains("accept data loss")
+                .doesNotContain("lost data again", "restore cluster from");
+    }
+
+    @Test
+    void old_disks_that_return_after_days_lose_the_writes_since() throws InterruptedException {
+        machines.copyDisks();
+        comeBackEmpty(1, 2, 3);
+        write(50);
+        bot.seconds(20);
+        bot.restartsAfter(() -> bot.clock.advance(Duration.ofDays(2)));
+        bot.seconds(20);
+        rollBack(1, 2, 3);
+        bot.seconds(30);
+
+        assertThat(ask("health")).contains(LOST);
+    }
+
+    @Test
+    void a_restore_by_hand_that_lacks_writes_is_accepted_with_one_command() throws InterruptedException {
+        bot.runs("save snapshot");
+        var backup = new SimulatedContents(bot.cluster()).served().orElseThrow();
+        write(5);
+        bot.seconds(10);
+        machines.restoreByHand(backup, "by-hand");
         write(5);
         bot.seconds(20);
         assertThat(bot.calls()).singleElement().asString().contains("The cluster has a new id", "accept data loss");

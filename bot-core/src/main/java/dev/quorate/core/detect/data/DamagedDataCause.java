@@ -127,7 +127,7 @@ public final class DamagedDataCause implements HostCause {
                 || detectDamage(host).filter(DamagedDataCause::barsRecovery).isPresent();
     }
 
-    static boolean isOnlyWalDamaged(ObservedHost host) {
+    public static boolean isOnlyWalDamaged(ObservedHost host) {
         return !MisplacedWalCause.hasOldWal(host)
                 && detectDamage(host)
                         .filter(found -> found.code().equals(DAMAGED_WAL))

@@ -14,7 +14,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Verdict;
 import java.util.List;
-import java.util.Optional;
 
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
 public record DataLossCures(ObservedHost host) {
@@ -84,37 +83,12 @@ public record DataLossCures(ObservedHost host) {
                                     : "")
                             + ", because " + risk);
         }
-        var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know of no other member that has the data, and a restart will not help."
-                        + snapshot.map(this::describeAge).orElse(""))
-                .curedBy(adviseDatabaseSalvage(snapshot).stream().toList());
+                + host.seen().catalog().latest().map(this::describeAge).orElse(""));
     }
 
     private String describeAge(Snapshot snapshot) {
         return " My newest snapshot is " + snapshot.describeAge(host.seen().at()) + ".";
-    }
-
-    /// Beside a damaged log, the database may be whole and newer than every snapshot.
-    private Optional<Cure> adviseDatabaseSalvage(Optional<Snapshot> snapshot) {
-        long saved = snapshot.map(Snapshot::revision).orElse(1L);
-        return host.data()
-                .filter(_ -> DamagedDataCause.isOnlyWalDamaged(host))
-                .flatMap(data -> data.database()
-                        .filter(stored -> stored.revision() > saved)
-                        .map(stored -> new Cure.ByHand(
-                                "Its database can still be read, and is newer than any snapshot: it is at revision "
-                                        + stored.revision()
-                                        + ". Copy it on " + host.address()
-                                        + " first. You can restore that copy with `etcdutl snapshot restore"
-                                        + " --skip-hash-check`.",
-                                toCommands(
-                                        "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged"))));
-    }
-
-    private List<String> toCommands(String line) {
-        return new StopAdvice(host.address(), host.seen())
-                .inHelper(List.of(line))
-                .orElse(List.of(line));
     }
 
     private Cure adviseStop(String words) {

@@ -12,10 +12,19 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The move of a member's data by hand, on a host or in a held pod.
 public final class DataMove {
+    private static final Pattern OWN_LABEL =
+            Pattern.compile("(quorate|older|damaged|second|foreign|removed|diverged|before-loss|before-backup)(-.*)?");
+
     private DataMove() {}
+
+    /// Whether a plan or the bot's advice gives this name to data that it sets aside.
+    public static boolean isOwnLabel(String suffix) {
+        return OWN_LABEL.matcher(suffix).matches();
+    }
 
     /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
     public static List<Cure> advise(String why, Address host, ClusterState seen, String label) {

@@ -5,14 +5,12 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
-import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,10 +18,9 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
@@ -57,9 +54,19 @@ public final class DataLossDetector implements Detector {
             "They are in a data directory that was moved aside as a backup.",
             "Copy out the keys that you need, then move the directory elsewhere.");
 
+    static final Code DATA_RETURNED = new Code(
+            "data-returned",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The missing keys are back, and what clients wrote in the meantime is gone.",
+            "Somebody has brought the earlier data back without a plan, for example by mounting the right disk.",
+            "Let the clients repeat those writes. The note ends after a day.");
+
+    private static final Duration RETURN_NOTE_TIME = Duration.ofDays(1);
+
     @Override
     public List<Code> codes() {
-        return List.of(DATA_AHEAD, REVISION_WENT_BACK, DATA_BEFORE_RESTORE, WRITES_SET_ASIDE);
+        return List.of(DATA_AHEAD, REVISION_WENT_BACK, DATA_BEFORE_RESTORE, WRITES_SET_ASIDE, DATA_RETURNED);
     }
 
     @Override
@@ -68,7 +75,14 @@ public final class DataLossDetector implements Detector {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
-            copies.lost().ifPresent(then -> found.add(new LostDataFinding(copies, then).build()));
+            copies.lost().ifPresent(then -> found.add(new LostDataFinding(Survey.of(seen), copies, then).build()));
+            seen.lineage()
+                    .trail()
+                    .gap()
+                    .filter(gap -> gap.until().plus(RETURN_NOTE_TIME).isAfter(seen.at()))
+                    .ifPresent(gap -> found.add(DATA_RETURNED.inCluster("Earlier data came back at "
+                            + copies.time(gap.until()) + ". It lacks what clients wrote between "
+                            + copies.time(gap.from()) + " and then.")));
             if (copies.lost().isEmpty()) {
                 ObservedPod.all(seen)
                         .filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())
@@ -101,7 +115,7 @@ public final class DataLossDetector implements Detector {
                                 + " that serves."))
                 .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any"
                         + " member.")
-                .curedBy(new AbsentPodCures(seen).adviseBringBackOrElse(new RebuildSource(seen).adviseUnread(host)));
+                .curedBy(adviseRebuild(seen));
     }
 
     private static Finding hostAheadFinding(Copies copies, Address host) {
@@ -126,35 +140,13 @@ public final class DataLossDetector implements Detector {
             // A second survivor may serve, and have more. The finding on the sides asks which one to keep.
             return List.of();
         }
-        var move = ObservedHost.at(host, seen)
-                .map(found -> adviseMoveIfUnfit(found, Copy.of(copies.cluster(), seen)))
-                .orElse(List.of());
-        if (!move.isEmpty()) {
-            return Stream.concat(
-                            move.stream(),
-                            Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)))
-                    .toList();
-        }
-        var absent = new AbsentPodCures(seen);
-        return absent.pods().isEmpty()
-                ? List.of(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)))
-                : absent.adviseBringBackOrElse(List.of(RebuildSource.offer(
-                        "Rebuild the cluster from that data.", new RebuildSource(seen).recoverCommand(host))));
+        return adviseRebuild(seen);
     }
 
-    /// No plan takes another source while this data is in place. A snapshot of what is `served` is no such source,
-    /// however high its revision is.
-    private static List<Cure> adviseMoveIfUnfit(ObservedHost host, Copy served) {
-        var at = host.address();
-        if (host.view().pod().isPresent() && DamagedDataCause.barsRecovery(host)) {
-            return DataMove.advise(
-                    "etcd cannot start from the damaged data on " + at + ".", at, host.seen(), "damaged");
-        }
-        return new RebuildSource(host.seen())
-                .findBetterRestore(Optional.of(at))
-                .filter(reach -> reach.toCopy(host.seen().lineage()).isAheadOf(served))
-                .map(_ -> DataMove.advise("I can restore newer data than " + at + " has.", at, host.seen(), "older"))
-                .orElse(List.of());
+    private static List<Cure> adviseRebuild(ClusterState seen) {
+        var absent = new AbsentPodCures(seen);
+        return absent.adviseBringBackOrElse(
+                new RebuildAdvice(Survey.of(seen), absent.pods().isEmpty()).cures());
     }
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {

@@ -7,15 +7,13 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.V2Backups;
-import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Survey;
+import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -26,7 +24,9 @@ import java.util.stream.Stream;
 /// Words the loss of a cluster's data: what shows it, where the best copy is, and what to do.
 ///
 /// - `then`: the last sighting of the data that is lost
-record LostDataFinding(Copies copies, Sighting then) {
+record LostDataFinding(Survey survey, Copies copies, Sighting then) {
+    private static final int MAX_RESTORES = 2;
+
     Finding build() {
         var finding = DataLossDetector.REVISION_WENT_BACK.inCluster(summarize()).shownBy(describeEvidence());
         // What is older than the restore would only distract from the member that has the restored data.
@@ -39,7 +39,7 @@ record LostDataFinding(Copies copies, Sighting then) {
                 ? ""
                 : " I report this loss until the data is recovered or restored, or until " + BotCommand.ACCEPT_DATA_LOSS
                         + " is approved.";
-        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(askForAbsentPods(adviseRecovery()));
+        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(advise());
     }
 
     private String summarize() {
@@ -95,8 +95,8 @@ record LostDataFinding(Copies copies, Sighting then) {
     }
 
     private String describeCopies() {
-        var snapshots = findSnapshotsAhead().stream()
-                .map(snapshot -> RestoreReach.of(snapshot, seen()))
+        var snapshots = survey.listRestoresOfLostData().stream()
+                .limit(MAX_RESTORES)
                 .map(reach -> reach.usesLog() ? "my change log" : "the snapshot " + describe(reach.snapshot()))
                 .distinct();
         var volumes = ObservedPod.all(seen())
@@ -122,105 +122,20 @@ record LostDataFinding(Copies copies, Sighting then) {
         return snapshot.path() + " (revision " + snapshot.revision() + ")";
     }
 
-    private List<Snapshot> findSnapshotsAhead() {
-        var ahead = new KeptCopies(seen()).snapshotsAheadOf(Copy.of(copies.cluster(), seen()));
-        return ahead.isEmpty()
-                ? RebootstrappedCluster.earlierSnapshots(seen()).stream()
-                        .filter(one -> openBreak().stream()
-                                .allMatch(open -> one.revision() > open.fork().lastShared()))
-                        .limit(1)
-                        .toList()
-                : ahead;
-    }
-
-    private List<Cure> askForAbsentPods(List<Cure> cures) {
-        return cures.isEmpty() ? cures : new AbsentPodCures(seen()).adviseBringBackOrElse(cures);
-    }
-
-    /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
-    private List<Cure> adviseRecovery() {
+    /// A host that is away may have all of the data, so it is asked for before a restore gives up the newer writes.
+    private List<Cure> advise() {
         var seen = seen();
-        var source = new RebuildSource(seen);
-        var unread = source.unreadPods();
-        if (!unread.isEmpty() && copies.unique().isEmpty()) {
-            return source.adviseUnread(unread.getFirst());
-        }
-        var stops = adviseStoppingSurvivors();
-        if (!stops.isEmpty() && copies.unique().isEmpty()) {
-            return Stream.concat(
-                            stops.stream(),
-                            Stream.of(new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)))
-                    .toList();
-        }
-        // Revisions do not rank the data of several losses.
-        var furthest = findSnapshotsAhead().stream()
-                .findFirst()
-                .map(ahead -> seen.catalog()
-                        .bestToRestore()
-                        .filter(best -> openBreak()
-                                .filter(open -> best.at().isBefore(open.found().at()))
-                                .isPresent())
-                        .orElse(ahead));
-
+        var absent = new AbsentPodCures(seen);
         var away = seen.voterHosts().stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
-        var usual = furthest
-                .map(this::adviseRestore)
-                .or(() -> adviseAccepting(
-                        away.isEmpty() && new AbsentPodCures(seen).pods().isEmpty()))
-                .stream()
-                .toList();
-        var best = furthest.map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage()))
-                .orElseGet(() -> Copy.of(copies.cluster(), seen));
-        var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, usual) : usual;
-        return away.isEmpty() || cures.isEmpty()
-                ? cures
+        var cures = new RebuildAdvice(survey, away.isEmpty() && absent.pods().isEmpty()).cures();
+        if (cures.isEmpty()) {
+            return cures;
+        }
+        return away.isEmpty() || survey.wayOut() instanceof WayOut.StopToRead
+                ? absent.adviseBringBackOrElse(cures)
                 : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
-    }
-
-    private List<Cure> adviseStoppingSurvivors() {
-        return copies.runningWithLostData().stream()
-                .flatMap(host -> new StopAdvice(host, seen())
-                                .unlessStopped(host
-                                        + " runs with data from before the loss. Stop etcd there, so that I"
-                                        + " can read it. The others keep their quorum.")
-                                .stream())
-                .toList();
-    }
-
-    private Cure adviseRestore(Snapshot snapshot) {
-        var reach = RestoreReach.of(snapshot, seen());
-        return new Cure.Command(
-                "Unless somebody rolled the cluster back on purpose, restore "
-                        + (reach.usesLog()
-                                ? "from my change log. It lacks the writes after " + reach.describe()
-                                : snapshot.fileName() + ". It lacks the writes after revision " + snapshot.revision())
-                        + ". What clients have written since the loss will no longer be in the cluster, but is"
-                        + " kept in a backup on the hosts.",
-                new RebuildSource(seen()).restoreCommand(reach));
-    }
-
-    /// To accept the loss is never the advice while a member has the data.
-    private Optional<Cure> adviseAccepting(boolean mayAsk) {
-        if (openBreak().isEmpty() || !copies.unique().isEmpty()) {
-            return Optional.empty();
-        }
-        var backup = new V2Backups(seen()).listOwn().stream().findFirst();
-        if (!mayAsk) {
-            return Optional.of(new Cure.Command(
-                    backup.map(own -> "Unless you want to go back to " + own.words())
-                                    .orElse("Unless you have a backup of your own")
-                            + ", go on with the data that the cluster has now.",
-                    BotCommand.ACCEPT_DATA_LOSS));
-        }
-        return Optional.of(new Cure.Choice(
-                backup.isPresent()
-                        ? "Do you want to go back to my last backup?"
-                        : "Do you have a backup of your own with the missing data?",
-                OwnBackup.adviseRestore(OwnBackup.warnOfV2Keys(seen()), seen()),
-                List.of(new Cure.Command(
-                        "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
     }
 
     private Optional<HistoryBreak> openBreak() {

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +51,9 @@ public final class OwnBackup {
         var why = (lead + " My newest backup is " + newest.words() + ", from " + Utc.day(newest.at()) + ".").strip();
         var cures = new ArrayList<>(new StopAdvice(host, seen)
                 .before(why, "copy the backup into place, but do not start etcd. This deletes nothing.", lines));
-        cures.add(RebuildSource.offer(
+        cures.add(RebuildCommands.offer(
                 "Then rebuild the cluster from it. All writes since that backup will be lost.",
-                new RebuildSource(seen).recoverCommand(host)));
+                new RebuildCommands(seen).recover(host)));
         return cures;
     }
 
@@ -73,8 +74,8 @@ public final class OwnBackup {
                 new Cure.ByHand((lead + " I found " + file + " in " + folder
                                 + ". Check that it is the right snapshot, and that its copy has finished.")
                         .strip()),
-                RebuildSource.offer(
+                RebuildCommands.offer(
                         "Then restore it. All writes since that snapshot will be lost.",
-                        restore.losing(new RebuildSource(seen).unreachableHosts())));
+                        new RebuildCommands(seen).withLostHosts(restore)));
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.StrayHosts;
 import dev.quorate.core.detect.members.JoinAdvice;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -217,7 +218,7 @@ public final class SplitClusterDetector implements Detector {
                 && side.hosts().stream().noneMatch(different.odd().getFirst()::isAt)) {
             return BotCommand.replace(different.odd().getFirst().address());
         }
-        return new RebuildSource(seen).recoverCommand(side.source());
+        return new RebuildCommands(seen).recover(side.source());
     }
 
     private static List<Cure> adviseStop(List<EndpointView.Answered> side, ClusterState seen) {

@@ -1,4 +1,4 @@
-/// Detects a cluster that has lost data or whose members differ, and chooses the copy to rebuild it from.
+/// Detects a cluster that has lost data or whose members differ, and says how to rebuild it.
 @NullMarked
 package dev.quorate.core.detect.loss;
 

@@ -5,11 +5,13 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Candidate;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -17,7 +19,6 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -118,7 +119,7 @@ public final class UnstartedMemberDetector implements Detector {
                             .meaning("It counts toward the quorum, so " + (voters / 2 + 1) + " of " + voters
                                     + " members must be up. Without a quorum it cannot be removed.");
                     var mildest = finding.curedBy(adviseStart(member, listed, seen));
-                    return isCause && isHopeless ? mildest.curedBy(adviseRecovery(up)) : mildest;
+                    return isCause && isHopeless ? mildest.curedBy(adviseRecovery(seen)) : mildest;
                 })
                 .toList();
     }
@@ -136,14 +137,13 @@ public final class UnstartedMemberDetector implements Detector {
         return peerUrlUsesClientPort(member, seen) ? Optional.empty() : JoinAdvice.at(member.address(), seen);
     }
 
-    private static Cure adviseRecovery(List<EndpointView.Answered> up) {
-        var furthest = up.stream()
-                .max(Comparator.comparingLong(view -> view.status().raftIndex()))
-                .orElseThrow();
-        return new Cure.Command(
-                "If it cannot be started, rebuild the cluster without it:",
-                BotCommand.recover(furthest.endpoint().address()),
-                Cure.Turn.INSTEAD);
+    private static List<Cure> adviseRecovery(ClusterState seen) {
+        return Survey.of(seen).bestMember().flatMap(Candidate::host).stream()
+                .<Cure>map(host -> new Cure.Command(
+                        "If it cannot be started, rebuild the cluster without it:",
+                        new RebuildCommands(seen).recover(host),
+                        Cure.Turn.INSTEAD))
+                .toList();
     }
 
     private static Finding toFinding(Code code, Member member, ClusterState seen) {

@@ -116,7 +116,7 @@ class StartGateTest {
     @Test
     void a_stale_member_does_not_start_beside_an_empty_one() {
         assertThat(refusal(withoutQuorum(StartGateTest::runsEmpty, stoppedAt(91))))
-                .endsWith("Ask `recover cluster from 10.0.1.3`.");
+                .endsWith("Ask `diagnose`.");
     }
 
     @Test
@@ -142,7 +142,7 @@ class StartGateTest {
     @Test
     void a_member_that_systemd_restarts_on_an_empty_disk_counts_as_a_vote() {
         assertThat(refusal(withoutQuorum(StartGateTest::restartsWithoutData, stoppedAt(91))))
-                .contains("10.0.1.2 has no data", "`recover cluster from 10.0.1.3`");
+                .contains("10.0.1.2 has no data", "`diagnose`");
     }
 
     @Test

@@ -1,0 +1,61 @@
+package dev.quorate.core.detect.loss;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.survey.Location;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Asks whether the data is only in a folder that etcd no longer uses, and says how to give etcd that folder.
+record FolderAdvice(ClusterState seen, List<Location.Folder> folders) {
+
+    List<Cure> askOrElse(List<Cure> otherwise) {
+        var host = folders.getFirst().host();
+        var paths = folders.stream()
+                .filter(one -> one.host().equals(host))
+                .map(one -> one.path() + "/member")
+                .toList();
+        var question =
+                describeChange(host) + " Is the missing data still in " + String.join(" or ", paths) + " on that host?";
+        var cures = new ArrayList<Cure>();
+        var isAlone = seen.voterHosts().size() == 1;
+        if (!isAlone && seen.unit(host).filter(unit -> !unit.stopped()).isPresent()) {
+            cures.add(new StopAdvice(host, seen)
+                    .cure("Stop etcd on " + host + ", so that no other member overwrites that data."));
+        }
+        cures.add(new Cure.ByHand(
+                describeEdit(host) + (isAlone ? " Then let etcd start again." : " Do not start etcd.")));
+        cures.add(new Cure.Command(
+                "Then I compare that data with the other copies.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS));
+        return List.of(new Cure.Choice(question, cures, otherwise));
+    }
+
+    private String describeChange(Address host) {
+        var former = Optional.ofNullable(seen.lineage().trail().folders().get(host))
+                .map(path -> " It last served the cluster's data from " + path + ".")
+                .orElse("");
+        var present = seen.unit(host)
+                .filter(unit -> unit.onHost("ETCD_DATA_DIR").isEmpty())
+                .flatMap(unit -> unit.setting("ETCD_DATA_DIR"))
+                .map(path -> "has its data-dir at " + path + " inside its container, and no volume is mounted there.")
+                .orElseGet(() ->
+                        "now has its data in " + seen.data(host).orElseThrow().path() + ".");
+        return "etcd on " + host + " " + present + former;
+    }
+
+    private String describeEdit(Address host) {
+        var unit = seen.unit(host);
+        if (unit.isPresent() && unit.get().supervisor() instanceof StaticPod) {
+            return "In etcd's manifest, etcd.yaml, set the hostPath of the data volume to the folder that holds"
+                    + " `member`. Give its mountPath and --data-dir the same path.";
+        }
+        return unit.isPresent() && unit.get().container().isEmpty()
+                ? "Set etcd's data-dir to the folder that holds `member`."
+                : "Mount the folder that holds `member` at the data-dir of etcd's container.";
+    }
+}

@@ -1,0 +1,339 @@
+package dev.quorate.core.detect.loss;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Candidate;
+import dev.quorate.core.detect.survey.Candidate.Condition;
+import dev.quorate.core.detect.survey.Candidate.History;
+import dev.quorate.core.detect.survey.Location;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.Survey;
+import dev.quorate.core.detect.survey.WayOut;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Puts the way out that the [Survey] has found into words and commands. It decides nothing.
+///
+/// - `mayAsk`: false while a host is away, since a question within the answer to another would be too much
+public record RebuildAdvice(Survey survey, boolean mayAsk) {
+    private static final String SEARCH_DATA =
+            "First check whether the data is only in another directory, for example because data-dir was changed."
+                    + " Search each host with `find / -path '*/member/snap' -not -path '/proc/*'`.\n"
+                    + "If the data is in another directory, do not restore. Keep etcd stopped on that host, and correct"
+                    + " its data-dir.\n";
+    private static final String NO_VOLUME_LEFT =
+            "If a claim was deleted, first look for its old volume, which `kubectl get pv` shows as Released.\n"
+                    + "Otherwise, restore";
+    private static final Cure ASK_AGAIN = new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE);
+
+    /// Returns what a refusal says if this host has data that the cluster lacks. Another copy may have more.
+    public static Remedy remedy(Address host, ClusterState seen) {
+        var survey = Survey.of(seen);
+        return survey.wayOut() instanceof WayOut.Rebuild(var source, var obstacles)
+                        && obstacles.isEmpty()
+                        && source.location() instanceof Location.OnMember member
+                ? Remedy.ofCommand(
+                        "A recovery rebuilds the cluster from "
+                                + (member.host().equals(host)
+                                        ? "that data."
+                                        : member.host() + ", which has at least as much."),
+                        new RebuildCommands(seen).recover(member.host()))
+                : Remedy.diagnose();
+    }
+
+    public List<Cure> cures() {
+        return advise(survey.wayOut());
+    }
+
+    private List<Cure> advise(WayOut way) {
+        return switch (way) {
+            case WayOut.KeepServing(var obstacles) ->
+                obstacles.isEmpty() ? adviseAccepting() : adviseMovesAndAsk(obstacles);
+            case WayOut.Rebuild rebuild -> adviseRebuild(rebuild);
+            case WayOut.Choose(var first, var second) -> adviseChoice(first, second);
+            case WayOut.ReadVolume(var pod) -> adviseUnread(pod);
+            case WayOut.StopToRead(var hosts) -> adviseStops(hosts);
+            case WayOut.LookInFolders(var folders, var otherwise) ->
+                new FolderAdvice(seen(), folders).askOrElse(new RebuildAdvice(survey, false).advise(otherwise));
+            case WayOut.AskAboutBackup(var backup, var otherwise) -> askAboutBackup(backup, otherwise);
+            case WayOut.RestoreAgain(var same, var own) -> adviseRestoreAgain(same, own);
+            case WayOut.NothingLeft _ -> join(adviseSalvage(1), adviseOwnBackup());
+        };
+    }
+
+    private List<Cure> adviseRebuild(WayOut.Rebuild rebuild) {
+        if (isServing() && !rebuild.obstacles().isEmpty()) {
+            return adviseMovesAndAsk(rebuild.obstacles());
+        }
+        return switch (rebuild.source().location()) {
+            case Location.OnMember member ->
+                join(
+                        adviseMoves(rebuild.obstacles()),
+                        List.of(RebuildCommands.offer(
+                                describeRecovery(member.host(), rebuild.source()),
+                                commands().recover(member.host()))));
+            case Location.Backup(var aside) ->
+                adviseBackup(aside, rebuild.source().history());
+            case Location.Restore(var reach) ->
+                join(
+                        adviseSalvage(reach.revision()),
+                        List.of(RebuildCommands.offer(
+                                describeRestore(reach), commands().restore(reach))));
+            case Location.Serving _, Location.Folder _ ->
+                throw new IllegalArgumentException(
+                        "no plan starts from " + rebuild.source().location());
+        };
+    }
+
+    private String describeRecovery(Address host, Candidate source) {
+        var start = "Rebuild the cluster from " + host;
+        if (isServing() || source.history() == History.BEFORE_LOSS) {
+            return start + ", which has the data from before the loss. What clients have written since the loss will"
+                    + " not be in the cluster, but is kept in a backup on the hosts.";
+        }
+        var mayBeOutdated = ObservedHost.at(host, seen())
+                .flatMap(ObservedHost::findDataDefect)
+                .isPresent();
+        return start
+                + (mayBeOutdated
+                        ? ". Its data may be outdated, but I could read no newer copy. Writes that its data lacks"
+                        : ", which has the newest intact data that I could read. Writes that never reached " + host)
+                + " will be lost."
+                + (seen().holdsDataFromBeforeRestore(host)
+                        ? " That data is from before the last restore, so this undoes the restore."
+                        : "");
+    }
+
+    private String describeRestore(RestoreReach reach) {
+        if (isServing()) {
+            return "Unless somebody rolled the cluster back on purpose, restore "
+                    + (reach.usesLog()
+                            ? "from my change log. It lacks the writes after " + reach.describe()
+                            : reach.snapshot().fileName() + ". It lacks the writes after revision " + reach.revision())
+                    + ". What clients have written since the loss will no longer be in the cluster, but is kept in a"
+                    + " backup on the hosts.";
+        }
+        return (survey.bestMember().isEmpty() ? searchOrRestore() : "Restore")
+                + (reach.usesLog()
+                        ? " from my change log, up to " + reach.describe()
+                        : " the snapshot taken at " + Utc.day(reach.snapshot().at()))
+                + ". All writes since then will be lost. The restore keeps any old etcd files on the hosts as a"
+                + " backup.";
+    }
+
+    private String searchOrRestore() {
+        return seen().hosts().stream().anyMatch(host -> host.pod().isPresent())
+                ? NO_VOLUME_LEFT
+                : SEARCH_DATA + OwnBackup.warnOfV2Keys(seen()) + "Otherwise, restore";
+    }
+
+    private List<Cure> adviseOwnBackup() {
+        return OwnBackup.adviseRestore(
+                seen().lacks(Capability.SNAPSHOTS)
+                        ? "Do not delete anything. " + searchOrRestore() + " a backup."
+                        : "I have no snapshot of this cluster. Do not delete anything. " + searchOrRestore()
+                                + " one of your own backups.",
+                seen());
+    }
+
+    private List<Cure> adviseChoice(WayOut.Rebuild first, WayOut.Rebuild second) {
+        var newest = second.source().reach();
+        if (newest.isPresent()) {
+            var words = Survey.chooseRestore(seen()).orElseThrow().describeLoss()
+                    + " Only if that loss was intended, restore the newest data instead.";
+            return join(
+                    adviseRebuild(first),
+                    List.of(new Cure.Command(words, commands().restore(newest.get()), Cure.Turn.INSTEAD)));
+        }
+        if (!mayAsk) {
+            return adviseRebuild(first);
+        }
+        var kept = first.source().host().orElseThrow();
+        var other = second.source().host().orElseThrow();
+        var isAcrossLoss = first.source().history() == History.BEFORE_LOSS;
+        var recovery = RebuildCommands.offer(
+                "Then rebuild the cluster from " + other + ". It will lack "
+                        + (isAcrossLoss ? "the data that was lost." : "the writes that only " + kept + " has."),
+                commands().recover(other));
+        return List.of(new Cure.Choice(
+                (isAcrossLoss ? "" : "The members have different histories, and none has all writes of the others. ")
+                        + "Do you want to keep the data of " + kept + "?",
+                adviseRebuild(first),
+                join(adviseMoves(second.obstacles()), List.of(recovery))));
+    }
+
+    private List<Cure> askAboutBackup(Candidate backup, WayOut otherwise) {
+        var aside = ((Location.Backup) backup.location()).aside();
+        return List.of(new Cure.Choice(
+                "Somebody has set the newest data aside, in " + aside.path() + " on " + aside.host()
+                        + ". Is that copy intact, as far as you know?",
+                adviseBackup(aside, backup.history()),
+                new RebuildAdvice(survey, false).advise(otherwise)));
+    }
+
+    private List<Cure> adviseMovesAndAsk(List<Candidate> obstacles) {
+        return join(adviseMoves(obstacles), List.of(ASK_AGAIN));
+    }
+
+    private List<Cure> adviseMoves(List<Candidate> obstacles) {
+        return StopAdvice.stopsFirst(obstacles.stream().flatMap(one -> adviseMove(one).stream()))
+                .toList();
+    }
+
+    private List<Cure> adviseMove(Candidate obstacle) {
+        var host = obstacle.host().orElseThrow();
+        if (obstacle.history() == History.SECOND_CLUSTER) {
+            var why = "etcd on " + host + " started a new cluster from an empty data directory. Its revision is higher,"
+                    + " but it lacks the original data.";
+            return DataMove.advise(why, host, seen(), "second");
+        }
+        if (obstacle.isObstacle()) {
+            var why = "The damaged data on " + host + " may be newer, but etcd cannot start from it.";
+            return DataMove.advise(why, host, seen(), "damaged");
+        }
+        if (isServing()) {
+            return DataMove.advise("I can restore newer data than " + host + " has.", host, seen(), "older");
+        }
+        return DataMove.advise(
+                "", host, seen(), obstacle.history() == History.BEFORE_LOSS ? "before-loss" : "diverged");
+    }
+
+    private List<Cure> adviseBackup(AsideCopy aside, History history) {
+        var host = aside.host();
+        var focus = DataMove.findFocus(host, seen()).orElseThrow();
+        var lines = new ArrayList<String>();
+        if (seen().data(host).orElseThrow().hasMember()) {
+            lines.add(focus.moveAside(DataMove.labelOfReplaced(host, seen())));
+        }
+        lines.add(focus.moveBackCommand(aside.suffix()));
+        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
+                + (history == History.BEFORE_LOSS
+                        ? ", which has more of the lost data than any member or snapshot."
+                        : ", which is newer than any member or snapshot.");
+        var cures = new ArrayList<>(new StopAdvice(host, seen())
+                .before(why, "move the backup into place, but do not start etcd. This deletes nothing.", lines));
+        if (seen().isRetired(host)) {
+            cures.add(new Cure.ByHand(host + " is not a member, so I would ignore its data. Add it to the cluster's"
+                    + " `endpoints` in my configuration, and run `systemctl reload quorate` on my host."));
+        }
+        cures.add(new Cure.Command(
+                "Then rebuild the cluster from that data. Writes that are not in it will be lost.",
+                commands().recover(host)));
+        return cures;
+    }
+
+    /// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
+    private List<Cure> adviseSalvage(long restored) {
+        for (var member : survey.members()) {
+            var host = member.host().orElseThrow();
+            long revision = seen().database(host).map(DatabaseEnd::revision).orElse(0L);
+            if (member.condition() == Condition.DATABASE_ONLY && revision > restored) {
+                var path = seen().data(host).orElseThrow().path();
+                var copy = List.of("cp -n " + path + "/member/snap/db " + path + "/db.salvaged");
+                return List.of(new Cure.ByHand(
+                        "The database on " + host
+                                + " can still be read, and is newer than any snapshot: it is at revision "
+                                + revision + ". Copy it first. You can restore that copy with `etcdutl snapshot restore"
+                                + " --skip-hash-check`.",
+                        new StopAdvice(host, seen()).inHelper(copy).orElse(copy)));
+            }
+        }
+        return List.of();
+    }
+
+    /// Beside a cluster that serves, an approval may come too late, so the holds are first.
+    private List<Cure> adviseUnread(Address pod) {
+        var holds = survey.unreadVolumes().stream()
+                .flatMap(host -> ObservedPod.at(host, seen()).flatMap(ObservedPod::holdAgainstLeader).stream());
+        var words = isServing()
+                ? "I have not read the volume of " + pod + ", which may still have the lost writes."
+                        + " A recovery reads it first, and stops the cluster only if it has them."
+                : "Rebuild the cluster from " + pod + ", whose volume may still have the data. The recovery"
+                        + " reads all volumes first, and halts if another has more.";
+        return join(
+                holds.toList(), List.of(RebuildCommands.offer(words, commands().recover(pod))));
+    }
+
+    private List<Cure> adviseStops(List<Address> hosts) {
+        var stops = hosts.stream()
+                .map(host -> new StopAdvice(host, seen())
+                        .cure(
+                                isServing()
+                                        ? host
+                                                + " runs with data from before the loss. Stop etcd there, so that I"
+                                                + " can read it. The others keep their quorum."
+                                        : "A snapshot or a backup may have newer data than " + host
+                                                + ". I can compare them only while etcd on " + host + " is stopped."));
+        return join(stops.toList(), List.of(ASK_AGAIN));
+    }
+
+    private List<Cure> adviseRestoreAgain(Optional<Snapshot> same, Optional<RestoreReach> own) {
+        if (same.isPresent()) {
+            return List.of(RebuildCommands.offer(
+                    "Let me restore " + same.get().fileName() + " on all hosts. It has the same revision as the"
+                            + " restored data. I keep the present files as a backup.",
+                    commands().withLostHosts(BotCommand.restore(same.get()))));
+        }
+        var again = OwnBackup.adviseRestore(
+                "Let me restore the same snapshot on all hosts. I keep their present files as a backup.", seen());
+        var instead = own.<Cure>map(reach -> new Cure.Command(
+                "Or restore the newest backup that I have, which goes up to " + reach.describe() + ".",
+                commands().restore(reach),
+                Cure.Turn.INSTEAD));
+        return join(again, instead.stream().toList());
+    }
+
+    private List<Cure> adviseAccepting() {
+        if (seen().lineage().continuity().openBreak().isEmpty()) {
+            return List.of();
+        }
+        var backup = new V2Backups(seen()).listOwn().stream().findFirst();
+        if (!mayAsk) {
+            return List.of(new Cure.Command(
+                    backup.map(own -> "Unless you want to go back to " + own.words())
+                                    .orElse("Unless you have a backup of your own")
+                            + ", go on with the data that the cluster has now.",
+                    BotCommand.ACCEPT_DATA_LOSS));
+        }
+        return List.of(new Cure.Choice(
+                backup.isPresent()
+                        ? "Do you want to go back to my last backup?"
+                        : "Do you have a backup of your own with the missing data?",
+                OwnBackup.adviseRestore(OwnBackup.warnOfV2Keys(seen()), seen()),
+                List.of(new Cure.Command(
+                        "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
+    }
+
+    private static List<Cure> join(List<Cure> first, List<Cure> then) {
+        return Stream.concat(first.stream(), then.stream()).toList();
+    }
+
+    private boolean isServing() {
+        return seen().health() instanceof ClusterHealth.Clear;
+    }
+
+    private RebuildCommands commands() {
+        return new RebuildCommands(seen());
+    }
+
+    private ClusterState seen() {
+        return survey.seen();
+    }
+}

@@ -1,0 +1,258 @@
+package dev.quorate.core.detect.survey;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.MisplacedWalCause;
+import dev.quorate.core.detect.data.RebootstrappedCluster;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Candidate.Condition;
+import dev.quorate.core.detect.survey.Candidate.History;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the copies in an observation, and classifies each once. Each list has the most promising copy first.
+record CandidateLister(ClusterState seen) {
+
+    Optional<Candidate> findServing() {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.empty();
+        }
+        var copy = Copy.of(health, seen);
+        return Optional.of(new Candidate(new Location.Serving(), Optional.of(copy), placeOf(copy), Condition.USABLE));
+    }
+
+    /// Among equals a voter comes first, and then the lower address, so the order of the hosts decides nothing.
+    List<Candidate> listMembers() {
+        var hosts = Stream.concat(
+                        seen.voterHosts().stream().sorted(),
+                        seen.addresses().stream().sorted())
+                .distinct();
+        var absent = new RebuildCommands(seen).absentHosts();
+        var second = findSecondCluster();
+        var members = hosts.map(host -> toMember(host, absent.contains(host), second.contains(host)))
+                .toList();
+        return Copy.furthestFirst(members, Candidate::copy);
+    }
+
+    private Candidate toMember(Address host, boolean isAbsent, boolean isOfSecondCluster) {
+        var copy = Copy.on(host, seen);
+        var condition = isAbsent ? Condition.UNREACHABLE : findCondition(host, copy);
+        var history = isOfSecondCluster ? History.SECOND_CLUSTER : findHistory(host, copy);
+        return new Candidate(new Location.OnMember(host, findClusterId(host, copy)), copy, history, condition);
+    }
+
+    private Condition findCondition(Address host, Optional<Copy> copy) {
+        var observed = ObservedHost.at(host, seen);
+        var pod = ObservedPod.at(host, seen);
+        if (seen.isRetired(host)) {
+            return Condition.RETIRED;
+        }
+        if (seen.holdsForeignRestore(host)
+                || observed.filter(MisplacedWalCause::hasOldWal).isPresent()) {
+            return Condition.HALF_RESTORED;
+        }
+        if (pod.isPresent() && pod.get().canRunHelper() && isUnread(pod.get(), copy)) {
+            return Condition.UNREAD;
+        }
+        if (copy.isPresent() && isEmpty(copy.get())) {
+            return Condition.EMPTY;
+        }
+        if (observed.isPresent() && DamagedDataCause.barsRecovery(observed.get())) {
+            var hasDatabase = seen.database(host).isPresent() && DamagedDataCause.isOnlyWalDamaged(observed.get());
+            return hasDatabase ? Condition.DATABASE_ONLY : Condition.DAMAGED;
+        }
+        return copy.isPresent() ? Condition.USABLE : findConditionOfFiles(host, pod);
+    }
+
+    private Condition findConditionOfFiles(Address host, Optional<ObservedPod> pod) {
+        var data = seen.data(host).orElse(null);
+        if (data == null) {
+            return pod.filter(ObservedPod::isReportedEmpty).isPresent() ? Condition.EMPTY : Condition.UNREACHABLE;
+        }
+        if (data.wal().isEmpty()) {
+            return Condition.EMPTY;
+        }
+        return data.damaged() ? Condition.DAMAGED : Condition.UNMEASURED;
+    }
+
+    /// A survivor may answer, and ignore a leader that lacks its writes. Its answer then says little about its volume.
+    private boolean isUnread(ObservedPod pod, Optional<Copy> copy) {
+        return pod.mayHaveUnreadData()
+                || (pod.isLeftOutOfLoss() && pod.host().data().isEmpty() && copy.isPresent() && !isEmpty(copy.get()));
+    }
+
+    /// In a cluster that never had a write, a copy without keys lacks nothing.
+    private boolean isEmpty(Copy copy) {
+        return copy.isEmpty()
+                && (DataPresence.of(seen.lineage().reached(), seen.lineage().v2())
+                                .hasData()
+                        || seen.catalog().all().stream()
+                                .anyMatch(snapshot -> DataPresence.ofDatabase(snapshot.revision())
+                                        .hasData()));
+    }
+
+    private History findHistory(Address host, Optional<Copy> copy) {
+        var lineage = seen.lineage();
+        if (seen.holdsForeignRestore(host)) {
+            return History.FOREIGN;
+        }
+        var id = seen.wal(host).map(HostView.WalIdentity::cluster);
+        if (seen.holdsUnusedRestore(host)
+                && id.filter(own -> lineage.knows(own) && !lineage.had().contains(own))
+                        .isPresent()) {
+            return History.ABORTED_RESTORE;
+        }
+        if (copy.isPresent()) {
+            return placeOf(copy.get());
+        }
+        return ObservedPod.at(host, seen)
+                        .filter(ObservedPod::hasServedSinceLoss)
+                        .isPresent()
+                ? History.SINCE_LOSS
+                : History.OURS;
+    }
+
+    private static History placeOf(Copy copy) {
+        return switch (copy.timeline()) {
+            case LOST -> History.BEFORE_LOSS;
+            case CURRENT -> History.SINCE_LOSS;
+            case UNKNOWN -> History.OURS;
+        };
+    }
+
+    private Optional<ClusterId> findClusterId(Address host, Optional<Copy> copy) {
+        var isUnreadVolume = seen.data(host).isEmpty()
+                && ObservedPod.at(host, seen)
+                        .filter(pod -> pod.canRunHelper() && !pod.isReportedEmpty())
+                        .isPresent();
+        var known = seen.wal(host).map(HostView.WalIdentity::cluster).or(() -> copy.flatMap(Copy::cluster));
+        if (known.isPresent() || !isUnreadVolume) {
+            return known;
+        }
+        return seen.lineage()
+                .continuity()
+                .openBreak()
+                .map(open -> open.lost().cluster())
+                .or(seen.lineage()::current);
+    }
+
+    /// Returns the hosts that have founded a second cluster with the same id. A move to new disks looks like that too,
+    /// so without a quorum the members must also reject each other.
+    private List<Address> findSecondCluster() {
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            var copies = new Copies(seen, health);
+            return copies.unique().stream()
+                    .filter(copies::hasFoundedSecondCluster)
+                    .toList();
+        }
+        var founders = RebootstrappedCluster.findFounders(seen);
+        var isCertain = !founders.isEmpty()
+                && seen.lineage().continuity().openBreak().isEmpty()
+                && ObservedHost.all(seen)
+                        .flatMap(host -> new ForeignDataCause().detect(host).stream())
+                        .findAny()
+                        .isPresent();
+        return isCertain ? founders : List.of();
+    }
+
+    List<Candidate> listBackups() {
+        var ofThisHistory = new KeptCopies(seen).recoverableCopies().toList();
+        var backups = seen.aside().stream()
+                .sorted(Comparator.comparing(AsideCopy::host).thenComparing(AsideCopy::path))
+                .map(aside -> toBackup(aside, ofThisHistory.contains(aside)));
+        return Copy.furthestFirst(backups.toList(), Candidate::copy);
+    }
+
+    private Candidate toBackup(AsideCopy aside, boolean isOfThisHistory) {
+        var copy = Copy.of(aside, seen.lineage());
+        var canBeMoved = DataMove.findFocus(aside.host(), seen).isPresent()
+                && seen.unit(aside.host()).filter(HostView.UnitFacts::masked).isEmpty();
+        var isByHand = !isOfThisHistory && isSetAsideByHand(aside, copy);
+        return new Candidate(
+                new Location.Backup(aside),
+                Optional.of(copy),
+                isOfThisHistory || isByHand ? placeOf(copy) : History.UNVERIFIED,
+                !canBeMoved ? Condition.UNREACHABLE : isByHand ? Condition.SET_ASIDE_BY_HAND : Condition.USABLE);
+    }
+
+    /// Whether neither a plan nor the bot's advice has set it aside, and it has the data that is missing: writes that
+    /// the cluster has lost, or the same first keys and the highest revision that the bot has seen.
+    private boolean isSetAsideByHand(AsideCopy aside, Copy copy) {
+        var lineage = seen.lineage();
+        if (DataMove.isOwnLabel(aside.suffix())) {
+            return false;
+        }
+        if (lineage.continuity().openBreak().isPresent()) {
+            return copy.timeline() == Copy.Timeline.LOST;
+        }
+        return seen.before()
+                        .filter(then -> then.revision() >= lineage.reached())
+                        .isPresent()
+                && aside.revision() >= lineage.reached()
+                && aside.database()
+                        .filter(stored -> !stored.contradicts(lineage.oldestKeys(), List.of()))
+                        .isPresent();
+    }
+
+    List<Candidate> listFolders() {
+        var folders = new ArrayList<Candidate>();
+        for (var host : seen.addresses().stream().sorted().toList()) {
+            var present = seen.data(host).map(HostView.DataDirectory::path);
+            var unmounted = seen.unit(host)
+                    .filter(unit -> unit.container().isPresent()
+                            && unit.onHost("ETCD_DATA_DIR").isEmpty())
+                    .flatMap(unit -> unit.setting("ETCD_DATA_DIR"));
+            var former = Optional.ofNullable(seen.lineage().trail().folders().get(host))
+                    .filter(path -> unmounted.isPresent()
+                            || (present.isPresent() && !present.get().equals(path)));
+            Stream.concat(unmounted.stream(), former.stream())
+                    .distinct()
+                    .forEach(path -> folders.add(new Candidate(
+                            new Location.Folder(host, path), Optional.empty(), History.OURS, Condition.UNREAD)));
+        }
+        return folders;
+    }
+
+    /// The restore that the snapshots themselves point to comes first, and then the furthest.
+    List<Candidate> listRestores(Optional<RestoreChoice> choice) {
+        var chosen = choice.stream().map(RestoreChoice::best);
+        var newest = choice.flatMap(RestoreChoice::afterLoss).stream();
+        var ofFirstCluster = RebootstrappedCluster.earlierSnapshots(seen);
+        return Stream.of(chosen, new KeptCopies(seen).restores().stream(), newest)
+                .flatMap(reaches -> reaches)
+                .distinct()
+                .map(reach -> toRestore(reach, ofFirstCluster.contains(reach.snapshot())))
+                .toList();
+    }
+
+    private Candidate toRestore(RestoreReach reach, boolean isOfFirstCluster) {
+        var copy = reach.toCopy(seen.lineage());
+        var open = seen.lineage().continuity().openBreak().orElse(null);
+        var history = placeOf(copy);
+        if (open != null
+                && history == History.OURS
+                && reach.revision() <= open.fork().lastShared()) {
+            history = copy.cluster().stream().allMatch(open.lost().cluster()::equals) ? History.SHARED : history;
+        } else if (isOfFirstCluster) {
+            history = History.BEFORE_LOSS;
+        }
+        return new Candidate(new Location.Restore(reach), Optional.of(copy), history, Condition.USABLE);
+    }
+}

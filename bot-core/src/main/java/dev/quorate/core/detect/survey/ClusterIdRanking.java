@@ -1,0 +1,55 @@
+package dev.quorate.core.detect.survey;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.detect.survey.Candidate.Condition;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells which cluster id gives way, where the members' logs have several.
+record ClusterIdRanking(ClusterState seen, List<Candidate> members) {
+
+    boolean isOutdated(Address host) {
+        var all = members.stream().filter(Candidate::hasLog).toList();
+        var logs = all.stream().filter(one -> !isDamagedRival(one, all)).toList();
+        return all.stream()
+                .filter(one -> one.host().equals(Optional.of(host)))
+                .anyMatch(own -> !logs.contains(own) || logs.stream().anyMatch(rival -> givesWay(own, rival, logs)));
+    }
+
+    /// An unread volume is assumed to have the current cluster id. If it is damaged, that must not rule out older data
+    /// that was read, because nobody can move its files aside before a run has given it a helper.
+    private boolean isDamagedRival(Candidate one, List<Candidate> logs) {
+        return one.condition() == Condition.DAMAGED
+                && seen.data(one.host().orElseThrow()).isEmpty()
+                && logs.stream().anyMatch(other -> copyOrId(other).isOutdatedBy(copyOrId(one)));
+    }
+
+    private boolean givesWay(Candidate own, Candidate rival, List<Candidate> logs) {
+        var id = own.cluster().orElseThrow();
+        var theirs = logs.stream()
+                .filter(one -> one.cluster().equals(rival.cluster()))
+                .toList();
+        if (theirs.contains(own)) {
+            return false;
+        }
+        if (seen.health() instanceof ClusterHealth.Clear health && health.id().equals(id)) {
+            var unique = new Copies(seen, health).unique();
+            if (theirs.stream()
+                    .anyMatch(one -> one.condition() == Condition.UNREAD
+                            || unique.contains(one.host().orElseThrow()))) {
+                return true;
+            }
+        }
+        return logs.stream()
+                .filter(one -> one.cluster().equals(Optional.of(id)))
+                .allMatch(one -> theirs.stream().anyMatch(other -> copyOrId(one).isOutdatedBy(copyOrId(other))));
+    }
+
+    private Copy copyOrId(Candidate member) {
+        return member.copy().orElseGet(() -> Copy.unread(member.cluster().orElseThrow(), seen.lineage()));
+    }
+}

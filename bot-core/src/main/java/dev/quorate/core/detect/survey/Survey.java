@@ -1,0 +1,380 @@
+package dev.quorate.core.detect.survey;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.survey.Candidate.Condition;
+import dev.quorate.core.detect.survey.Candidate.History;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Every copy of a cluster's data in one observation, and the one decision on which to go on with. Pure.
+///
+/// The decision goes from the mildest repair to the harshest: the serving cluster, a member, a restore, and a backup on
+/// a host. A later one wins only if it certainly has more. A copy that nobody has read is read before a lesser one is
+/// used, and where each of two copies has writes that the other lacks, people choose.
+///
+/// It takes three rankings as given: [Copy] compares two copies, [RestoreChoice] knows which snapshots are from before
+/// a loss, and [SplitBrain] sorts the sides of a split by their keys.
+public final class Survey {
+    private final ClusterState seen;
+    private final Optional<RestoreChoice> choice;
+    private final Optional<Candidate> serving;
+    private final List<Candidate> members;
+    private final List<Candidate> restores;
+    private final List<Candidate> backups;
+    private final List<Candidate> folders;
+
+    private Survey(ClusterState seen) {
+        this.seen = seen;
+        var lister = new CandidateLister(seen);
+        choice = RestoreChoice.of(seen);
+        serving = lister.findServing();
+        members = lister.listMembers();
+        restores = lister.listRestores(choice);
+        backups = lister.listBackups();
+        folders = lister.listFolders();
+    }
+
+    public static Survey of(ClusterState seen) {
+        return new Survey(seen);
+    }
+
+    /// What `latest` means, and the newer restore that people may want instead. It needs no look at the hosts.
+    public static Optional<RestoreChoice> chooseRestore(ClusterState seen) {
+        return RestoreChoice.of(seen);
+    }
+
+    public ClusterState seen() {
+        return seen;
+    }
+
+    public List<Candidate> all() {
+        return Stream.of(serving.stream().toList(), members, restores, backups, folders)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// One for each host, the furthest first.
+    public List<Candidate> members() {
+        return members;
+    }
+
+    public WayOut wayOut() {
+        var way = seen.health() instanceof ClusterHealth.Clear health
+                ? besideQuorum(new Copies(seen, health))
+                : withoutQuorum();
+        for (var backup : backups) {
+            if (backup.condition() == Condition.SET_ASIDE_BY_HAND && hasMoreThan(backup, way)) {
+                return new WayOut.AskAboutBackup(backup, way);
+            }
+        }
+        var hasOriginal = bestMember()
+                .filter(best -> serving.isEmpty()
+                        ? best.history() != History.SINCE_LOSS
+                        : best.history() == History.BEFORE_LOSS)
+                .isPresent();
+        var unread = folders.stream()
+                .map(folder -> (Location.Folder) folder.location())
+                .toList();
+        return hasOriginal || unread.isEmpty() ? way : new WayOut.LookInFolders(unread, way);
+    }
+
+    private boolean hasMoreThan(Candidate backup, WayOut way) {
+        return switch (way) {
+            case WayOut.KeepServing _ -> isAhead(backup, serving.orElseThrow());
+            case WayOut.Rebuild rebuild -> isAhead(backup, rebuild.source());
+            case WayOut.Choose choose -> isAhead(backup, choose.first().source());
+            case WayOut.NothingLeft _ -> true;
+            case WayOut.ReadVolume _,
+                    WayOut.StopToRead _,
+                    WayOut.RestoreAgain _,
+                    WayOut.LookInFolders _,
+                    WayOut.AskAboutBackup _ -> false;
+        };
+    }
+
+    private WayOut besideQuorum(Copies copies) {
+        var cluster = serving.orElseThrow();
+        var unique = copies.unique();
+        var ahead = members.stream()
+                .filter(one -> unique.contains(one.host().orElseThrow()) && one.history() != History.SECOND_CLUSTER)
+                .toList();
+        if (ahead.isEmpty() && !unreadVolumes().isEmpty()) {
+            return new WayOut.ReadVolume(unreadVolumes().getFirst());
+        }
+        if (ahead.isEmpty() && !copies.runningWithLostData().isEmpty()) {
+            return new WayOut.StopToRead(copies.runningWithLostData());
+        }
+        var member = ahead.stream().filter(one -> !one.isObstacle()).findFirst();
+        var restore =
+                findRestoreAheadOf(member.orElse(cluster)).filter(one -> member.isEmpty() || isAhead(one, cluster));
+        var kept = restore.or(() -> member).orElse(cluster);
+        var best = findBackupAheadOf(kept).filter(one -> isAhead(one, cluster)).orElse(kept);
+        if (best.equals(cluster)) {
+            return new WayOut.KeepServing(ahead);
+        }
+        // No restore runs beside a member with data that the cluster lacks.
+        return new WayOut.Rebuild(best, best.reach().isPresent() ? ahead : listObstacles(best, ahead));
+    }
+
+    private WayOut withoutQuorum() {
+        var member = bestMember();
+        var restore = member.isEmpty() ? restores.stream().findFirst() : findRestoreAheadOf(member.get());
+        var lacksWrites = member.isEmpty() || member.get().history() == History.SINCE_LOSS || restore.isPresent();
+        if (lacksWrites && !unreadVolumes().isEmpty()) {
+            return new WayOut.ReadVolume(unreadVolumes().getFirst());
+        }
+        var again = findRestoreToRepeat(member, restore);
+        if (again.isPresent()) {
+            return again.get();
+        }
+        var kept = restore.or(() -> member);
+        var backup = kept.isPresent()
+                ? findBackupAheadOf(kept.get())
+                : backups.stream()
+                        .filter(one ->
+                                one.isFit() && one.copy().orElseThrow().extent().revision() > 1)
+                        .findFirst();
+        if (backup.isPresent()) {
+            return new WayOut.Rebuild(backup.get(), List.of());
+        }
+        return restore.map(this::restoreOrChoose)
+                .or(() -> member.map(this::recoverOrChoose))
+                .orElseGet(WayOut.NothingLeft::new);
+    }
+
+    private WayOut restoreOrChoose(Candidate best) {
+        var first = new WayOut.Rebuild(best, List.of());
+        var newest = choice.filter(known -> known.isInDoubt() && best.reach().equals(Optional.of(known.best())))
+                .flatMap(RestoreChoice::afterLoss);
+        return restores.stream()
+                .filter(one -> one.reach().equals(newest))
+                .findFirst()
+                .<WayOut>map(second -> new WayOut.Choose(first, new WayOut.Rebuild(second, List.of())))
+                .orElse(first);
+    }
+
+    /// After diverged histories, even the furthest member can be behind another.
+    private WayOut recoverOrChoose(Candidate best) {
+        var first = new WayOut.Rebuild(best, listObstacles(best, members));
+        var rival = members.stream()
+                .filter(other -> other.isFit()
+                        && (isAhead(other, best)
+                                || (best.history() == History.BEFORE_LOSS && other.history() == History.SINCE_LOSS)))
+                .findFirst();
+        if (rival.isPresent()) {
+            return new WayOut.Choose(first, new WayOut.Rebuild(rival.get(), listObstacles(rival.get(), members)));
+        }
+        return mayBeBehindWhileRunning(best)
+                ? new WayOut.StopToRead(List.of(best.host().orElseThrow()))
+                : first;
+    }
+
+    /// The log of a member that runs is not read, and its database lags behind that log.
+    private boolean mayBeBehindWhileRunning(Candidate member) {
+        var known = member.copy().orElse(null);
+        return known != null
+                && known.source() == Copy.Source.DATABASE
+                && seen.unit(member.host().orElseThrow())
+                        .filter(unit -> !unit.stopped())
+                        .isPresent()
+                && Stream.concat(
+                                backups.stream().filter(Candidate::isFit),
+                                restores.stream().limit(1))
+                        .anyMatch(rival -> rival.copy().orElseThrow().mayBeAheadOf(known));
+    }
+
+    private List<Candidate> listObstacles(Candidate source, List<Candidate> among) {
+        return among.stream()
+                .filter(other ->
+                        !other.host().equals(source.host()) && other.copy().isPresent())
+                .filter(other -> other.isObstacle()
+                        ? members.indexOf(other) < members.indexOf(source) || isAhead(other, source)
+                        : other.isFit() && isAhead(other, source))
+                .toList();
+    }
+
+    /// Whoever has restored a file by hand wants that file's data, whatever else the bot has.
+    private Optional<WayOut> findRestoreToRepeat(Optional<Candidate> member, Optional<Candidate> restore) {
+        long kept = member.map(best ->
+                        best.copy().map(copy -> copy.extent().revision()).orElse(Long.MAX_VALUE))
+                .orElse(0L);
+        var revisions = members.stream()
+                .filter(one -> one.condition() == Condition.HALF_RESTORED)
+                .map(one -> seen.database(one.host().orElseThrow())
+                        .map(DatabaseEnd::revision)
+                        .orElse(1L))
+                .toList();
+        if (revisions.stream().noneMatch(revision -> revision > kept)) {
+            return Optional.empty();
+        }
+        var same = seen.catalog()
+                .undamaged()
+                .filter(one -> revisions.contains(one.revision()))
+                .findFirst();
+        return Optional.of(new WayOut.RestoreAgain(same, restore.flatMap(Candidate::reach)));
+    }
+
+    /// The member with the furthest data from which etcd can start. Where no other is certainly ahead,
+    /// the higher revision in the database wins. One that was not measured comes last.
+    public Optional<Candidate> bestMember() {
+        var fit = members.stream().filter(Candidate::isFit).toList();
+        return fit.stream()
+                .min(Comparator.comparing((Candidate one) -> one.copy().isEmpty())
+                        .thenComparingLong(one -> fit.stream()
+                                .filter(other -> isAhead(other, one))
+                                .count())
+                        .thenComparingLong(one -> -one.copy()
+                                .map(copy -> copy.extent().revision())
+                                .orElse(0L)));
+    }
+
+    /// The hosts that certainly have more than this one, the furthest first.
+    public List<Address> listMembersAheadOf(Address host) {
+        return members.stream()
+                .filter(own -> own.host().equals(Optional.of(host)))
+                .flatMap(own -> members.stream().filter(other -> other.hasLog() && isAhead(other, own)))
+                .map(other -> other.host().orElseThrow())
+                .toList();
+    }
+
+    /// The host for somebody who wants a recovery, whatever else may be better.
+    public Optional<Address> findHostToRecover() {
+        return wayOut() instanceof WayOut.ReadVolume(var pod)
+                ? Optional.of(pod)
+                : bestMember().flatMap(Candidate::host);
+    }
+
+    /// The pods whose volumes only a run can read, the likeliest first. A claim that is younger than the others was
+    /// made for a pod that had lost its own.
+    public List<Address> unreadVolumes() {
+        var memberHosts = ObservedHost.all(seen)
+                .filter(ObservedHost::isMember)
+                .map(ObservedHost::address)
+                .toList();
+        return members.stream()
+                .filter(one -> one.condition() == Condition.UNREAD)
+                .sorted(Comparator.comparing((Candidate one) -> one.history() == History.SINCE_LOSS)
+                        .thenComparing(one -> !memberHosts.contains(one.host().orElseThrow()))
+                        .thenComparing(one -> seen.pod(one.host().orElseThrow())
+                                .flatMap(PodFacts::storageCreated)
+                                .orElse(Instant.MAX)))
+                .map(one -> one.host().orElseThrow())
+                .toList();
+    }
+
+    /// Revisions do not rank the data of several losses. So beside a cluster that has lost data, the restore that the
+    /// snapshots point to wins if it is from before the loss.
+    private Optional<Candidate> findRestoreAheadOf(Candidate rival) {
+        var first = restores.stream().findFirst();
+        if (rival.history() == History.ABORTED_RESTORE) {
+            return first;
+        }
+        var ahead = restores.stream().filter(one -> isAhead(one, rival)).findFirst();
+        if (ahead.isEmpty() || !(rival.location() instanceof Location.Serving)) {
+            return ahead;
+        }
+        var noticed = seen.lineage()
+                .continuity()
+                .openBreak()
+                .map(open -> open.found().at())
+                .orElse(Instant.MIN);
+        return first.filter(one -> one.history() != History.SHARED
+                        && one.reach().orElseThrow().snapshot().at().isBefore(noticed))
+                .or(() -> ahead);
+    }
+
+    /// Returns the best restore if the snapshots show a loss, unless the serving cluster has that data again.
+    public Optional<RestoreReach> findRestoreBeforeLoss() {
+        var catalog = seen.catalog();
+        var newest = catalog.all().stream().filter(one -> !one.isReplayed()).findFirst();
+        var held = newest.filter(one -> !catalog.wasReplacedByRestore(one)).flatMap(catalog::findBeforeLoss);
+        if (choice.isEmpty() || (held.isEmpty() && choice.get().afterLoss().isEmpty())) {
+            return Optional.empty();
+        }
+        var isBack = restores.getFirst().history() == History.SHARED
+                || held.filter(this::areKeysBack).isPresent();
+        return isBack ? Optional.empty() : Optional.of(choice.get().best());
+    }
+
+    /// The change log knows the deleted keys by name. Without it, only their number tells.
+    private boolean areKeysBack(Snapshot beforeDeletion) {
+        var lost = beforeDeletion.provenance().keysLost();
+        if (lost.isEmpty() || seen.lineage().continuity().openBreak().isPresent()) {
+            return false;
+        }
+        if (seen.schedule().changeLog().findSpanOf(beforeDeletion).isPresent()) {
+            return RestoreReach.of(beforeDeletion, seen).revision() > lost.get().revision();
+        }
+        var now = KeyLoss.history(seen).map(KeyHistory::now);
+        return now.isPresent()
+                && beforeDeletion
+                        .keyCount()
+                        .filter(had -> !had.isHalvedAt(now.get()))
+                        .isPresent();
+    }
+
+    /// The restores that have data which the serving cluster lacks, the best first.
+    public List<RestoreReach> listRestoresOfLostData() {
+        return restores.stream()
+                .filter(one -> serving.isPresent() && isAhead(one, serving.get()))
+                .map(one -> one.reach().orElseThrow())
+                .toList();
+    }
+
+    private Optional<Candidate> findBackupAheadOf(Candidate rival) {
+        return backups.stream()
+                .filter(one -> one.isFit() && isAhead(one, rival))
+                .findFirst();
+    }
+
+    /// Whether the first certainly has more than the second. A copy that was not read is neither ahead nor behind.
+    private boolean isAhead(Candidate first, Candidate second) {
+        if (first.copy().isEmpty() || second.copy().isEmpty()) {
+            return false;
+        }
+        if (first.history() == History.SHARED && second.history() == History.SINCE_LOSS) {
+            return false;
+        }
+        var isFromFirstCluster =
+                first.history() == History.BEFORE_LOSS && second.location() instanceof Location.Serving;
+        return isFromFirstCluster || hasMoreThan(first, second.copy().get());
+    }
+
+    /// A snapshot of an emptied cluster has no more than a copy that may be from before the loss.
+    private boolean hasMoreThan(Candidate one, Copy kept) {
+        return one.copy().filter(copy -> copy.isAheadOf(kept)).isPresent()
+                && one.reach()
+                        .filter(reach -> seen.catalog().isOfEmptiedCluster(reach.snapshot(), kept))
+                        .isEmpty();
+    }
+
+    /// Returns the copies that certainly have writes which a plan loses if it goes on from `kept`. Within each kind,
+    /// the best comes first.
+    public List<Candidate> lossesOf(Copy kept) {
+        return all().stream()
+                .filter(one -> !(one.history() == History.SHARED && kept.timeline() == Copy.Timeline.CURRENT))
+                .filter(one -> hasMoreThan(one, kept))
+                .toList();
+    }
+
+    /// Whether the data on this host has a cluster id that gives way to that of another member. Logs under different
+    /// ids cannot work together.
+    public boolean hasOutdatedId(Address host) {
+        return new ClusterIdRanking(seen, members).isOutdated(host);
+    }
+}
