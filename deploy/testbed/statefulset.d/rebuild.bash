@@ -18,6 +18,9 @@ story_restore() {
   local saved pod
   saved=$(count_writes)
   run_plan 'save snapshot'
+  # A restore that has every write that the bot has seen is no loss.
+  write_keys 20
+  diagnose
   for pod in etcd-0 etcd-1 etcd-2; do lab break "$pod" wipe >/dev/null; done
   await advises_rebuild revision-went-back q_file=
   paste_lines "$(commands_for revision-went-back)"

@@ -4,66 +4,79 @@ import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.database.StoredKeys;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/// Follows the keys of a mass deletion through the later changes, to see whether they come back. It goes by their
-/// names, so other keys make up for nothing, and it does not matter who writes them.
+/// Follows the keys of a mass deletion through the later changes, to see whether they come back. A key is back once
+/// anybody writes it with a value that it had before, so neither other keys nor defaults make up for it.
+///
+/// It first needs the deletions, then the earlier snapshot, and then all changes since that snapshot.
 public final class ReturningKeys {
-    private static final int BACK_PERCENT = 90;
+    private static final int BACK_PERCENT = 97;
     private static final int GONE_PERCENT = 50;
 
     private final List<Deletion> deletions;
-    private final LeasedKeys leased;
+    private final long lastDeletion;
     private final KeyNameSet names = new KeyNameSet();
+    private final KeyNameSet values = new KeyNameSet();
+    private final Set<Long> back = new HashSet<>();
     private long deleted;
-    private long present;
     private long lastBack;
     private long nextRevision;
 
     /// `deletions` are the waves of one loss. There is at least one.
-    public ReturningKeys(List<Deletion> deletions, LeasedKeys leased) {
+    public ReturningKeys(List<Deletion> deletions, long snapshotRevision) {
         this.deletions = List.copyOf(deletions);
-        this.leased = leased;
-        nextRevision = deletions.stream().mapToLong(Deletion::before).min().orElseThrow() + 1;
+        lastDeletion = deletions.stream().mapToLong(Deletion::last).max().orElseThrow();
+        nextRevision = snapshotRevision + 1;
     }
 
     public long nextRevision() {
         return nextRevision;
     }
 
-    /// Reads these changes, which begin at `nextRevision`.
-    public void follow(ChangeLogReader changes) throws IOException {
-        for (var next = changes.nextChange(); next.isPresent(); next = changes.nextChange()) {
-            add(next.get().change());
+    /// Notes the key if this change is a part of the loss.
+    public void noteDeleted(KeyChange change, LeasedKeys leased) throws IOException {
+        var fields = KeyValueFields.of(change.stored());
+        if (change.isDeletion()
+                && deletions.stream()
+                        .anyMatch(one -> one.before() < change.revision() && change.revision() <= one.last())
+                && !leased.note(fields)
+                && names.add(fields.name())) {
+            deleted++;
         }
     }
 
-    void add(KeyChange change) throws IOException {
+    public void readValuesIn(Path snapshot) throws IOException {
+        StoredKeys.scan(snapshot, nextRevision - 1, names::contains, stored -> values.add(stored.nameAndValue()));
+    }
+
+    public void follow(KeyChange change) throws IOException {
         var fields = KeyValueFields.of(change.stored());
-        var revision = change.revision();
         if (names.contains(fields.name())) {
+            var name = KeyNameSet.hash(fields.name());
             if (change.isDeletion()) {
-                present--;
-            } else if (fields.version() == 1) {
-                present++;
+                back.remove(name);
+            } else if (values.contains(fields.nameAndValue())) {
+                back.add(name);
+            } else if (change.revision() < lastDeletion) {
+                values.add(fields.nameAndValue());
             }
-        } else if (change.isDeletion()
-                && deletions.stream().anyMatch(one -> one.before() < revision && revision <= one.last())
-                && !leased.note(fields)) {
-            names.add(fields.name());
-            deleted++;
         }
         if (change.endsRevision()) {
-            nextRevision = revision + 1;
-            lastBack = deleted > 0 && 100 * present >= BACK_PERCENT * deleted ? revision : lastBack;
+            nextRevision = change.revision() + 1;
+            lastBack = deleted > 0 && 100L * back.size() >= BACK_PERCENT * deleted ? change.revision() : lastBack;
         }
     }
 
     /// Returns the deletions, each with the revision until which its keys were back.
     public List<Deletion> listDeletions() {
-        var until = lastBack > 0 && 100 * present >= GONE_PERCENT * deleted ? Deletion.STILL_UNDONE : lastBack;
+        var until = lastBack > 0 && 100L * back.size() >= GONE_PERCENT * deleted ? Deletion.STILL_UNDONE : lastBack;
         return deletions.stream()
                 .map(one -> new Deletion(
                         one.cluster(), one.before(), one.last(), one.keys(), one.at(), until > one.last() ? until : 0))

@@ -248,9 +248,13 @@ public final class SnapshotCatalog {
                 .isPresent();
     }
 
-    /// Whether people have given up its data by restoring another snapshot. A plan names its snapshot and the data
-    /// that it sets aside after the same moment.
+    /// Whether people have given up its data by restoring another snapshot, or by bringing earlier data back by hand.
+    /// A plan names its snapshot and the data that it sets aside after the same moment.
     public boolean wasReplacedByRestore(Snapshot one) {
+        var isRestored = lineage.snapshots().restored().equals(Optional.of(one.fileName()));
+        if (lineage.trail().isInGap(one.at()) && !one.isOfAnotherTool() && !isRestored) {
+            return true;
+        }
         var restored = lineage.snapshots().restored().flatMap(this::findByName);
         if (restored.filter(source -> positionOf(one) == positionOf(source)).isPresent()) {
             return false;

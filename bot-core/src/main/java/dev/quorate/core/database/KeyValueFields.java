@@ -30,6 +30,11 @@ public record KeyValueFields(
         return StandardCharsets.ISO_8859_1.decode(key.duplicate()).toString();
     }
 
+    /// Returns a text that is the same only for the same key with the same value.
+    public String nameAndValue() {
+        return key.remaining() + " " + name() + StandardCharsets.ISO_8859_1.decode(value.duplicate());
+    }
+
     public static StoredChange toChange(ByteBuffer stored, long revision) {
         var fields = ProtobufFields.of(stored);
         var key = new byte[fields.bytes(1).remaining()];

@@ -298,8 +298,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Observes every cluster once, so that the first request does not wait for class loading, handshakes and
     /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> observeAtStart() throws InterruptedException {
-        return new Observer(clock)
-                .observeAtStart(clusters()).stream().map(StatusHeadline::of).toList();
+        var observed = new Observer(clock).observeAtStart(clusters());
+        observed.forEach(revisionTracker::noteFirstFolders);
+        return observed.stream().map(StatusHeadline::of).toList();
     }
 
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A

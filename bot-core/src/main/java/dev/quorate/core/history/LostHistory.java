@@ -2,6 +2,7 @@ package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sighting;
@@ -9,6 +10,7 @@ import dev.quorate.core.cluster.Snapshot;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A break as it is stored: the last mark of the history that the cluster has left. [HistoryBreak] explains the other
@@ -37,21 +39,23 @@ public record LostHistory(
 
     /// Whether the cluster has all of this history that the bot has seen, saved or logged. A member that is down may
     /// have more, and no revision counts v2 keys.
-    public boolean isBackIn(ClusterState seen) {
+    public boolean isBackIn(ClusterState seen, DataTrail trail) {
         if (fork.lastShared() < mark.sighting().revision()
                 || !latest.equals(found.at())
                 || mark.v2().hasKeys()) {
             return false;
         }
         var id = mark.sighting().cluster();
+        Predicate<Instant> isEarlier = time -> time.isBefore(found.at()) && !trail.isInGap(time);
         var saved = seen.catalog()
                 .undamaged()
                 .filter(one -> !one.isOfAnotherTool()
                         && one.provenance().cluster().stream().allMatch(id::equals)
-                        && one.at().isBefore(found.at()))
+                        && isEarlier.test(one.at()))
                 .map(Snapshot::revision);
         var logged = seen.schedule().changeLog().spans().stream()
-                .filter(span -> id.equals(span.cluster()) && span.first().at().isBefore(found.at()))
+                .filter(span ->
+                        id.equals(span.cluster()) && isEarlier.test(span.first().at()))
                 .map(span -> span.last().revision());
         return seen.health() instanceof ClusterHealth.Clear health
                 && health.id().equals(found.cluster())

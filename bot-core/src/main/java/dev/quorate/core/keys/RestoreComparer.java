@@ -10,10 +10,11 @@ import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Compares the keys and values of a restore with those that the cluster serves. It holds only hashes, of at most
 /// [KeyNameSet#MAX_KEYS] keys, and gives up after `limit`.
@@ -21,9 +22,17 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
 
     /// What the restore would do to the cluster's keys.
     ///
-    /// - `missed`: the keys without a lease that it brings back or changes. A key that clients have updated since a
-    ///   restore by hand does not count, because they had its value then
-    public record Difference(long returned, long changed, long removed, long missed) {}
+    /// It is needless if the cluster has each key without a lease, with the same value or a later one,
+    /// and none that the restore had deleted. A restore without such keys never counts as needless.
+    public record Difference(long returned, long changed, long removed, boolean isNeedless) {}
+
+    /// What is known of how the cluster's history relates to that of the restore.
+    ///
+    /// A key that was created up to `sharedUpTo` may be of both. One that was written after `updatedAfter`
+    /// may be an update of the key in the restore.
+    public record Overlap(long sharedUpTo, long updatedAfter) {
+        public static final Overlap NONE = new Overlap(0, Long.MAX_VALUE);
+    }
 
     /// The comparison took longer than its limit.
     public static final class TooSlow extends IOException {
@@ -39,9 +48,8 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
                         StoredKeys.scan(snapshot, Long.MAX_VALUE, selection::matches, collector::offerWithValue));
     }
 
-    /// `hasNewId` tells that the cluster has another id than the restore's data had.
-    public Difference compare(PastKeys past, Url endpoint, boolean hasNewId) throws IOException {
-        var counter = new Counter(clock, clock.elapsed().plus(limit), hasNewId ? past.revision() : Long.MAX_VALUE);
+    public Difference compare(PastKeys past, Url endpoint, Overlap overlap) throws IOException {
+        var counter = new Counter(clock, clock.elapsed().plus(limit), overlap);
         past.source().scan(KeySelection.of(KeyPattern.ALL), counter);
         try (var reader = etcd.openKeyReader(endpoint, limit)) {
             reader.scan(KeyRange.of(KeyPattern.ALL), KeyValueReader.NOW, true, counter::countPresent);
@@ -52,20 +60,21 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
     private static final class Counter implements PastKeys.Collector {
         private final KeyNameSet names = new KeyNameSet();
         private final KeyNameSet values = new KeyNameSet();
-        private final KeyNameSet creations = new KeyNameSet();
+        private final Map<Long, Long> versions = new HashMap<>();
         private final KeyNameSet unleased = new KeyNameSet();
         private final Clock clock;
         private final Duration deadline;
-        private final long updatedAfter;
+        private final Overlap overlap;
         private long returned;
         private long changed;
         private long removed;
         private long missed;
+        private boolean hasUnleased;
 
-        Counter(Clock clock, Duration deadline, long updatedAfter) {
+        Counter(Clock clock, Duration deadline, Overlap overlap) {
             this.clock = clock;
             this.deadline = deadline;
-            this.updatedAfter = updatedAfter;
+            this.overlap = overlap;
         }
 
         @Override
@@ -78,11 +87,14 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
         public void take(KeyValueFields past) throws IOException {
             requireTime();
             names.add(past.name());
-            values.add(withValue(past));
-            creations.add(withCreation(past));
+            values.add(past.nameAndValue());
+            if (!overlap.equals(Overlap.NONE)) {
+                versions.put(withCreation(past), past.version());
+            }
             returned++;
             if (past.lease() == 0) {
                 unleased.add(past.name());
+                hasUnleased = true;
                 missed++;
             }
         }
@@ -91,17 +103,19 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
             requireTime();
             if (!names.contains(now.name())) {
                 removed++;
+                missed += now.lease() == 0 && now.createRevision() <= overlap.sharedUpTo() ? 1 : 0;
                 return;
             }
             returned--;
-            var isSame = values.contains(withValue(now));
+            var isSame = values.contains(now.nameAndValue());
             changed += isSame ? 0 : 1;
-            var isUpdated = now.modRevision() > updatedAfter && creations.contains(withCreation(now));
+            var isUpdated = now.modRevision() > overlap.updatedAfter()
+                    && now.version() > versions.getOrDefault(withCreation(now), Long.MAX_VALUE);
             missed -= (isSame || isUpdated) && unleased.contains(now.name()) ? 1 : 0;
         }
 
         Difference toDifference() {
-            return new Difference(returned, changed, removed, missed);
+            return new Difference(returned, changed, removed, hasUnleased && missed == 0);
         }
 
         private void requireTime() throws TooSlow {
@@ -110,13 +124,8 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
             }
         }
 
-        private static String withValue(KeyValueFields key) {
-            return key.key().remaining() + " " + key.name()
-                    + StandardCharsets.ISO_8859_1.decode(key.value().duplicate());
-        }
-
-        private static String withCreation(KeyValueFields key) {
-            return key.createRevision() + " " + key.name();
+        private static long withCreation(KeyValueFields key) {
+            return KeyNameSet.hash(key.createRevision() + " " + key.name());
         }
     }
 }

@@ -180,7 +180,13 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
             return Optional.empty();
         }
         var sign = lost.mark().findContradiction(seen, health).orElse(Sign.OTHER_KEYS);
-        return noteBreak(lost.mark(), sign, seen) instanceof Broke(var now, _)
+        // Later snapshots may have the same cluster id, and are of what the cluster served meanwhile.
+        var earlier = seen.snapshots().stream()
+                .filter(one -> !one.at().isAfter(lost.fork().notBefore()))
+                .toList();
+        var without =
+                new ClusterState(seen.name(), seen.at(), seen.endpoints(), List.of(), earlier).with(seen.lineage());
+        return noteBreak(lost.mark(), sign, without) instanceof Broke(var now, _)
                         && now.fork().lastShared() > lost.fork().lastShared()
                 ? Optional.of(now)
                 : Optional.empty();

@@ -38,7 +38,7 @@ public record RestoreKeyCounter(EtcdReader etcd, Clock clock) {
     private String describe(Path snapshot, Url endpoint) {
         try {
             var keys = new RestoreComparer(etcd, clock, LIMIT)
-                    .compare(RestoreComparer.keysIn(snapshot, 0), endpoint, false);
+                    .compare(RestoreComparer.keysIn(snapshot, 0), endpoint, RestoreComparer.Overlap.NONE);
             return "This restore brings back " + Amounts.count(keys.returned(), "key") + ", changes " + keys.changed()
                     + " and removes " + keys.removed() + ".";
         } catch (RestoreComparer.TooSlow _) {

@@ -33,8 +33,10 @@ public final class ReturnedKeysChecker {
     /// An answer and the watch's call wait for the comparison.
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
-    /// A replay first verifies its snapshot, which cannot be cut short.
+    /// A replay first verifies its snapshot and reads its changes, which cannot be cut short.
     private static final long MAX_BYTES = 256L << 20;
+
+    private static final long MAX_LOGGED_REVISIONS = 100_000;
 
     /// The pause after a comparison, in multiples of its own time. That bounds the load on etcd.
     private static final int PAUSE_FACTOR = 20;
@@ -71,10 +73,14 @@ public final class ReturnedKeysChecker {
         }
         try {
             var comparer = new RestoreComparer(cluster.etcd(), clock, LIMIT);
-            var hasNewId = !health.id().equals(open.lost().cluster());
-            var keys = read(reach.get(), seen, past -> comparer.compare(past, endpoint.get(), hasNewId));
-            if (keys.isPresent() && keys.get().missed() == 0) {
-                tracker.noteShared(cluster.inventory(), open, reach.get().revision());
+            var revision = reach.get().revision();
+            // Under the old id, a later write may just as well have come on top of an older value.
+            var overlap = new RestoreComparer.Overlap(
+                    Math.min(revision, open.fork().firstLost() - 1),
+                    health.id().equals(open.lost().cluster()) ? Long.MAX_VALUE : revision);
+            var keys = read(reach.get(), seen, past -> comparer.compare(past, endpoint.get(), overlap));
+            if (keys.isPresent() && keys.get().isNeedless()) {
+                tracker.noteShared(cluster.inventory(), open, revision);
                 return tracker.addHistoryAndSave(observed, cluster);
             }
         } catch (IOException e) {
@@ -98,6 +104,7 @@ public final class ReturnedKeysChecker {
                         .cluster()
                         .equals(Optional.of(open.lost().cluster()))
                 && snapshot.bytes() <= MAX_BYTES
+                && reach.revision() - snapshot.revision() <= MAX_LOGGED_REVISIONS
                 && seen.catalog().isOnDisk(snapshot);
     }
 

@@ -174,7 +174,7 @@ public final class RevisionTracker {
                 : Optional.<LostHistory>empty();
         var trail = memory.trail();
         if (open == null) {
-            var isIntact = mark != null && result instanceof HistoryChecker.Continues && !isPoll(seen);
+            var isIntact = result instanceof HistoryChecker.Continues && !isPoll(seen);
             // A cluster that was never written to had nothing to lose.
             var lost = broke.filter(one -> one.mark().hasData());
             return endIfBack(new Checked(result, lost, isIntact ? trail.withFoldersIn(seen) : trail), seen);
@@ -184,9 +184,8 @@ public final class RevisionTracker {
         var wasUnused = mark == null || !mark.hasData();
         if ((wasUnused || broke.isPresent()) && !(result instanceof HistoryChecker.Undecided)) {
             var isRecent = wasUnused || open.found().at().plus(MAX_GAP).isAfter(clock.now());
-            var withGap = wasUnused
-                    ? trail
-                    : trail.with(new DataTrail.Gap(open.found().at(), clock.now()));
+            var withGap =
+                    wasUnused ? trail : trail.with(new DataTrail.Gap(open.fork().notBefore(), clock.now()));
             if (checker.isServing(open.mark(), seen)) {
                 return isRecent ? new Checked(result, Optional.empty(), withGap) : new Checked(result, broke, trail);
             }
@@ -203,15 +202,29 @@ public final class RevisionTracker {
     /// A cluster that has all of its data is the same cluster, also under another id.
     private Checked endIfBack(Checked checked, ClusterState seen) {
         var lost = checked.lost().orElse(null);
-        if (lost == null || !lost.isBackIn(seen)) {
+        if (lost == null || !lost.isBackIn(seen, checked.trail().trail())) {
             return checked;
         }
         var change = new StoredTrail.NewId(
-                clock.now(), lost.mark().sighting().cluster(), lost.found().cluster());
+                clock.now(),
+                lost.mark().sighting().cluster(),
+                lost.found().cluster(),
+                lost.fork().notBefore());
         var trail = change.before().equals(change.after())
                 ? checked.trail()
                 : checked.trail().with(change);
         return new Checked(checked.result(), Optional.empty(), trail);
+    }
+
+    /// Notes the members' folders if none are known yet, so that a loss before the first question can name them.
+    public synchronized void noteFirstFolders(ClusterState seen) {
+        var known = marks.readTrail(seen.name());
+        var found = known.withFoldersIn(seen);
+        if (known.folders().isEmpty()
+                && !found.equals(known)
+                && marks.readBreak(seen.name()).isEmpty()) {
+            var _ = marks.saveTrail(seen.name(), found);
+        }
     }
 
     /// Notes that the cluster has all keys and values of the lost history up to this revision. The next check ends the

@@ -281,7 +281,18 @@ final class ChangeLogJob {
     /// Empty if the log does not reach this point.
     <T> Optional<T> readKeys(RestorePoint point, Consumer<String> progress, PastKeys.Reading<T> work)
             throws IOException {
-        try (var reading = startReading(true)) {
+        return readKeys(startReading(true), point, progress, work);
+    }
+
+    /// Like `readKeys`, without waiting for a new listing of the off-site storage.
+    <T> Optional<T> readKnownKeys(RestorePoint point, PastKeys.Reading<T> work) throws IOException {
+        return readKeys(new ChangeLogReading(log, calls, host.isLeading()), point, _ -> {}, work);
+    }
+
+    private <T> Optional<T> readKeys(
+            ChangeLogReading reading, RestorePoint point, Consumer<String> progress, PastKeys.Reading<T> work)
+            throws IOException {
+        try (reading) {
             return reading.run(catalog -> {
                 var keys = restorer.openKeys(reading, catalog, point, progress);
                 return keys.isPresent() ? Optional.of(work.read(keys.get())) : Optional.empty();

@@ -4,15 +4,16 @@ import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.MassDeletionFinder;
 import dev.quorate.core.changelog.ReturningKeys;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.cluster.ChangeLogState.Span;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,18 @@ import java.util.stream.Stream;
 /// also looks for the return of those keys.
 final class DeletionLocator {
 
+    /// Each reading seals a file of the log. So while clients keep writing, only every twelfth call reads.
+    private static final int CALLS_PER_READING = 12;
+
     private final ChangeLogIndex log;
     private final SnapshotFetcher fetcher;
     private final OffSiteCaller calls;
     private final Cancellation cancel;
     private Optional<KeyFall> lastFall = Optional.empty();
     private Optional<ReturningKeys> returning = Optional.empty();
+
+    /// The calls in a row that have found new changes.
+    private int busyCalls;
 
     /// `deletions` are those of keys without a lease, between the two counts of `fall`.
     record Located(Span span, KeyFall fall, List<Deletion> deletions) {
@@ -72,51 +79,68 @@ final class DeletionLocator {
             if (!seen.catalog().isOnDisk(base)) {
                 fetcher.fetch(base, _ -> {});
             }
-            var leased = LeasedKeys.in(log.snapshots().ports().folder().path().resolve(base.fileName()));
-            var last = fall.get().after().revision();
-            var found = read(
-                    stretch.get(),
-                    base.revision() + 1,
-                    last,
-                    changes -> MassDeletionFinder.findUnleased(changes, last, leased, span.cluster()));
-            log.note(new Located(span, fall.get(), found));
-            lastFall = fall;
-            returning = found.isEmpty() ? Optional.empty() : Optional.of(new ReturningKeys(found, leased));
+            begin(base, stretch.get(), fall.get());
         }
-        if (returning.isPresent()
-                && returning.get().nextRevision() <= span.last().revision()) {
-            log.note(new Located(span, fall.get(), follow(returning.get(), stretch.get())));
+        var keys = returning.filter(known -> known.nextRevision() <= span.last().revision());
+        var isGrowing = log.state().spans().stream().anyMatch(ChangeLogState.Span::isGrowing);
+        busyCalls = keys.isPresent() && isGrowing ? busyCalls + 1 : 0;
+        if (keys.isPresent() && (busyCalls < CALLS_PER_READING || busyCalls % CALLS_PER_READING == 0)) {
+            follow(keys.get(), stretch.get());
+            log.note(new Located(span, fall.get(), keys.get().listDeletions()));
         }
     }
 
-    private List<Deletion> follow(ReturningKeys keys, ChangeLogCatalog.Stretch stretch) throws IOException {
-        try {
-            return read(stretch, keys.nextRevision(), Long.MAX_VALUE, changes -> {
-                keys.follow(changes);
-                return keys.listDeletions();
+    private void begin(Snapshot base, ChangeLogCatalog.Stretch stretch, KeyFall fall) throws IOException {
+        var file = log.snapshots().ports().folder().path().resolve(base.fileName());
+        var leased = LeasedKeys.in(file);
+        var span = stretch.toSpan(false).orElseThrow();
+        var first = base.revision() + 1;
+        var last = fall.after().revision();
+        var found = new ArrayList<Deletion>();
+        read(
+                stretch,
+                first,
+                last,
+                changes -> found.addAll(MassDeletionFinder.findUnleased(changes, last, leased, span.cluster())));
+        log.note(new Located(span, fall, found));
+        lastFall = Optional.of(fall);
+        returning = Optional.empty();
+
+        if (!found.isEmpty()) {
+            var keys = new ReturningKeys(found, base.revision());
+            read(stretch, first, last, changes -> {
+                for (var next = changes.nextChange(); next.isPresent(); next = changes.nextChange()) {
+                    keys.noteDeleted(next.get().change(), leased);
+                }
             });
-        } catch (IOException e) {
-            // It may have counted a part of a revision. More keys than it can hold would only fail again.
-            lastFall = e instanceof KeyNameSet.TooManyKeys ? lastFall : Optional.empty();
-            returning = Optional.empty();
-            throw e;
+            keys.readValuesIn(file);
+            returning = Optional.of(keys);
         }
+    }
+
+    /// It does no harm to read a part of a revision twice, as after a failure.
+    private void follow(ReturningKeys keys, ChangeLogCatalog.Stretch stretch) throws IOException {
+        read(stretch, keys.nextRevision(), Long.MAX_VALUE, changes -> {
+            for (var next = changes.nextChange(); next.isPresent(); next = changes.nextChange()) {
+                keys.follow(next.get().change());
+            }
+        });
     }
 
     private interface Scan {
-        List<Deletion> run(ChangeLogReader changes) throws IOException;
+        void run(ChangeLogReader changes) throws IOException;
     }
 
-    private List<Deletion> read(ChangeLogCatalog.Stretch stretch, long first, long last, Scan scan) throws IOException {
+    private void read(ChangeLogCatalog.Stretch stretch, long first, long last, Scan scan) throws IOException {
         try (var reading = new ChangeLogReading(log, calls, cancel)) {
             // Only the reading's own catalog has the file that it has just sealed.
-            return reading.run(catalog -> {
+            scan.run(reading.run(catalog -> {
                 var files = catalog.stretches().stream()
                         .filter(one -> one.timeline().equals(stretch.timeline())
                                 && one.start().revision() < first)
                         .flatMap(one -> one.listFiles(first, last).stream());
-                return scan.run(reading.open(files.distinct().toList(), first));
-            });
+                return reading.open(files.distinct().toList(), first);
+            }));
         }
     }
 }

@@ -100,7 +100,7 @@ final class PointInTimeRestorer {
                 return stretch.isEmpty() || seen.catalog().latest().isEmpty()
                         ? new SnapshotProvider.Ready(
                                 withProblems(plain.remarks(), reading),
-                                seen.snapshot().map(Snapshot::fileName))
+                                Survey.findLatestFile(seen).map(Snapshot::fileName))
                         : replay(
                                 reading,
                                 catalog,
@@ -112,7 +112,7 @@ final class PointInTimeRestorer {
                     + IoErrorText.describe(e) + ". If you can fix that, ask again to lose less.";
             return new SnapshotProvider.Ready(
                     Stream.concat(Stream.of(warning), plain.remarks().stream()).toList(),
-                    index.withoutObservation().snapshot().map(Snapshot::fileName));
+                    Survey.findLatestFile(index.withoutObservation()).map(Snapshot::fileName));
         }
     }
 

@@ -326,7 +326,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     public <T> Optional<T> readLoggedKeys(ClusterName cluster, RestorePoint point, PastKeys.Reading<T> reading)
             throws IOException {
         var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
-        return changeLog.isPresent() ? changeLog.get().readKeys(point, _ -> {}, reading) : Optional.empty();
+        return changeLog.isPresent() ? changeLog.get().readKnownKeys(point, reading) : Optional.empty();
     }
 
     /// One request at a time, because each needs memory for the names of its keys.

@@ -12,6 +12,13 @@ import java.util.stream.IntStream;
 final class Changes {
     private Changes() {}
 
+    static KeyChange put(long revision, String key, String value) {
+        var stored = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(stored, 1, key.getBytes(StandardCharsets.UTF_8));
+        ProtobufFields.writeBytes(stored, 5, value.getBytes(StandardCharsets.UTF_8));
+        return new KeyChange(revision, false, true, ByteBuffer.wrap(stored.toByteArray()));
+    }
+
     static KeyChange put(long revision, String key, long version, long lease) {
         var stored = new ByteArrayOutputStream();
         ProtobufFields.writeBytes(stored, 1, key.getBytes(StandardCharsets.UTF_8));

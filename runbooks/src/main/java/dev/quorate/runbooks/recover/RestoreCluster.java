@@ -123,7 +123,7 @@ public final class RestoreCluster extends BuiltInRunbook {
 
     private static Optional<Snapshot> findSnapshot(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
-                ? seen.snapshot()
+                ? Survey.findLatestFile(seen)
                 : seen.catalog().findByName(word);
     }
 

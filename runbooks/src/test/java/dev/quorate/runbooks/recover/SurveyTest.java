@@ -16,8 +16,10 @@ import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
@@ -62,6 +64,10 @@ final class SurveyTest {
                         "a snapshot has more",
                         down(at(100), EMPTY, EMPTY).snapshot(snapshot(300)).state(),
                         "restore revision 300"),
+                argumentSet(
+                        "a higher revision from before an accepted loss counts other writes",
+                        acceptedLossAt(100),
+                        "recover from 1"),
                 argumentSet(
                         "only a snapshot is left",
                         down(EMPTY, EMPTY, OFF).snapshot(snapshot(50)).state(),
@@ -193,6 +199,14 @@ final class SurveyTest {
         return scene.state().beside(List.of(new AsideCopy(Scene.address(2), path, revision)));
     }
 
+    /// The snapshot has revision 5000. Then the cluster was emptied, and went on up to this revision.
+    private static ClusterState acceptedLossAt(long revision) {
+        var seen = down(at(revision), EMPTY, EMPTY).snapshot(snapshot(5000)).state();
+        var uses = new RecordedSnapshotUses(Map.of(), Optional.empty(), Optional.of(Scene.AT.minusSeconds(300)));
+        return seen.with(Optional.of(new Sighting(Scene.CLUSTER, revision, revision + 9, Scene.AT.minusSeconds(60))))
+                .with(new Lineage(List.of(Scene.CLUSTER), Set.of(Scene.CLUSTER), 5000, Set.of(), Map.of(), uses));
+    }
+
     /// The bot has last seen revision 300.
     private static ClusterState setAsideByHand(String label, long revision) {
         var seen = down(EMPTY, EMPTY, EMPTY).snapshot(snapshot(200)).state();
@@ -202,7 +216,8 @@ final class SurveyTest {
     }
 
     private static ClusterState servedFrom(String path, ClusterState seen) {
-        return seen.with(seen.lineage().with(new DataTrail(Map.of(Scene.address(1), path), Optional.empty())));
+        return seen.with(
+                seen.lineage().with(new DataTrail(Map.of(Scene.address(1), path), Optional.empty(), Optional.empty())));
     }
 
     private static ClusterState sharedUpTo(long revision, ClusterState seen) {

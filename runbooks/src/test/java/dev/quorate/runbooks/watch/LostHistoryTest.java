@@ -403,7 +403,7 @@ final class LostHistoryTest {
         bot.restarts();
 
         assertThat(bot.calls()).isEmpty();
-        assertThat(ask("health")).startsWith(HEALTHY);
+        assertThat(ask("diagnose")).startsWith(HEALTHY).contains("The cluster has had a new id since");
         bot.runs("restart members");
     }
 
@@ -437,6 +437,24 @@ final class LostHistoryTest {
         assertThat(ask("diagnose"))
                 .contains("accept data loss")
                 .doesNotContain("lost data again", "restore cluster from");
+    }
+
+    @Test
+    void the_snapshot_of_an_emptied_cluster_that_has_overtaken_does_not_outlive_the_return_of_the_data()
+            throws InterruptedException {
+        bot.runs("save snapshot");
+        var good = newestSnapshot();
+        var backup = new SimulatedContents(bot.cluster()).served().orElseThrow();
+        comeBackEmpty(1, 2, 3);
+        write(120);
+        bot.seconds(20);
+        bot.runs("save snapshot");
+        bot.seconds(5);
+        machines.restoreByHand(backup, "by-hand");
+        bot.seconds(30);
+
+        assertThat(ask("health")).startsWith(HEALTHY);
+        assertThat(preview("restore cluster from latest").title()).endsWith(good);
     }
 
     @Test

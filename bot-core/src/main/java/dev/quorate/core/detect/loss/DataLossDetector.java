@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DataMove;
@@ -21,6 +22,8 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
@@ -58,8 +61,8 @@ public final class DataLossDetector implements Detector {
             "data-returned",
             Layer.CLUSTER,
             Severity.NOTE,
-            "The missing keys are back, and what clients wrote in the meantime is gone.",
-            "Somebody has brought the earlier data back without a plan, for example by mounting the right disk.",
+            "The missing keys are back, but writes from the meantime may be gone.",
+            "Somebody has brought the earlier data back without a plan, by mounting the right disk or by a restore.",
             "Let the clients repeat those writes. The note ends after a day.");
 
     private static final Duration RETURN_NOTE_TIME = Duration.ofDays(1);
@@ -76,13 +79,7 @@ public final class DataLossDetector implements Detector {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(new LostDataFinding(Survey.of(seen), copies, then).build()));
-            seen.lineage()
-                    .trail()
-                    .gap()
-                    .filter(gap -> gap.until().plus(RETURN_NOTE_TIME).isAfter(seen.at()))
-                    .ifPresent(gap -> found.add(DATA_RETURNED.inCluster("Earlier data came back at "
-                            + copies.time(gap.until()) + ". It lacks what clients wrote between "
-                            + copies.time(gap.from()) + " and then.")));
+            describeReturn(copies).ifPresent(words -> found.add(DATA_RETURNED.inCluster(words)));
             if (copies.lost().isEmpty()) {
                 ObservedPod.all(seen)
                         .filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())
@@ -104,6 +101,22 @@ public final class DataLossDetector implements Detector {
                 .stranded()
                 .forEach(clause -> found.add(WRITES_SET_ASIDE.inCluster("Note that " + clause + ".")));
         return found;
+    }
+
+    private static Optional<String> describeReturn(Copies copies) {
+        var trail = copies.seen().lineage().trail();
+        Predicate<DataTrail.Gap> isRecent =
+                gap -> gap.until().plus(RETURN_NOTE_TIME).isAfter(copies.seen().at());
+        return trail.gap()
+                .filter(isRecent)
+                .map(gap -> "Earlier data came back at " + copies.time(gap.until())
+                        + ". It lacks what clients wrote between " + copies.time(gap.from()) + " and then.")
+                .or(() -> trail.newId()
+                        .filter(isRecent)
+                        .map(gap -> "The cluster has had a new id since " + copies.time(gap.until())
+                                + ", as after a restore by hand. It has all that I had seen until "
+                                + copies.time(gap.from())
+                                + ", and I cannot check later writes."));
     }
 
     private static Finding forgottenPodFinding(ObservedPod pod, ClusterState seen) {

@@ -28,11 +28,13 @@ record FolderAdvice(ClusterState seen, List<Location.Folder> folders) {
             cures.add(new StopAdvice(host, seen)
                     .cure("Stop etcd on " + host + ", so that no other member overwrites that data."));
         }
-        cures.add(new Cure.ByHand(
-                describeEdit(host) + (isAlone ? " Then let etcd start again." : " Do not start etcd.")));
+        cures.add(new Cure.ByHand(describeEdit(host)
+                + (isAlone
+                        ? " Then let etcd start again. It will lack what clients have written since the loss."
+                        : " Do not start etcd.")));
         cures.add(new Cure.Command(
                 "Then I compare that data with the other copies.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS));
-        return List.of(new Cure.Choice(question, cures, otherwise));
+        return List.of(RebuildAdvice.ask(question, cures, otherwise));
     }
 
     private String describeChange(Address host) {

@@ -123,7 +123,12 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
 
     private String describeRestore(RestoreReach reach) {
         if (isServing()) {
-            return "Unless somebody rolled the cluster back on purpose, restore "
+            return (seen().lineage().trail().folders().isEmpty()
+                                    && seen().hosts().stream()
+                                            .anyMatch(host -> host.unit().isPresent())
+                            ? "If etcd's data-dir or a mount was changed, look for the data in the old folder first. "
+                            : "")
+                    + "Unless somebody rolled the cluster back on purpose, restore "
                     + (reach.usesLog()
                             ? "from my change log. It lacks the writes after " + reach.describe()
                             : reach.snapshot().fileName() + ". It lacks the writes after revision " + reach.revision())
@@ -181,7 +186,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
 
     private List<Cure> askAboutBackup(Candidate backup, WayOut otherwise) {
         var aside = ((Location.Backup) backup.location()).aside();
-        return List.of(new Cure.Choice(
+        return List.of(ask(
                 "Somebody has set the newest data aside, in " + aside.path() + " on " + aside.host()
                         + ". Is that copy intact, as far as you know?",
                 adviseBackup(aside, backup.history()),
@@ -189,7 +194,11 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     }
 
     private List<Cure> adviseMovesAndAsk(List<Candidate> obstacles) {
-        return join(adviseMoves(obstacles), List.of(ASK_AGAIN));
+        long restorable = survey.listRestoresOfLostData().stream()
+                .findFirst()
+                .map(RestoreReach::revision)
+                .orElse(1L);
+        return join(adviseSalvage(restorable), join(adviseMoves(obstacles), List.of(ASK_AGAIN)));
     }
 
     private List<Cure> adviseMoves(List<Candidate> obstacles) {
@@ -211,8 +220,13 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         if (isServing()) {
             return DataMove.advise("I can restore newer data than " + host + " has.", host, seen(), "older");
         }
-        return DataMove.advise(
-                "", host, seen(), obstacle.history() == History.BEFORE_LOSS ? "before-loss" : "diverged");
+        return obstacle.history() == History.BEFORE_LOSS
+                ? DataMove.advise("", host, seen(), "before-loss")
+                : DataMove.advise(
+                        host + " has writes that the recovery will lack, and itself lacks others.",
+                        host,
+                        seen(),
+                        "diverged");
     }
 
     private List<Cure> adviseBackup(AsideCopy aside, History history) {
@@ -319,6 +333,12 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 OwnBackup.adviseRestore(OwnBackup.warnOfV2Keys(seen()), seen()),
                 List.of(new Cure.Command(
                         "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
+    }
+
+    /// A loss that only the revisions show cannot be accepted, so the answer "no" may have no cure.
+    static Cure ask(String question, List<Cure> yes, List<Cure> no) {
+        return new Cure.Choice(
+                question, yes, no.isEmpty() ? List.of(new Cure.ByHand("Delete nothing, and look for a backup.")) : no);
     }
 
     private static List<Cure> join(List<Cure> first, List<Cure> then) {

@@ -36,6 +36,9 @@ public record AbsentPodCures(ClusterState seen) {
             return afterHolds(
                     List.of(new Cure.ByHand("Kubernetes is replacing " + listNames(starting) + ". Wait a minute.")));
         }
+        if (otherwise.isEmpty()) {
+            return afterHolds(adviseBringBack(absent.getFirst()));
+        }
         var question = absent.stream().anyMatch(ObservedPod::isStranded)
                 ? "Can " + Amounts.plural(absent.size(), "", "at least one of ") + listNames(absent)
                         + " get its volume back, on its own node or on another?"

@@ -22,6 +22,8 @@ public record Candidate(Location location, Optional<Copy> copy, History history,
         SINCE_LOSS,
         /// It is from before the loss, and the cluster was seen to have all of it.
         SHARED,
+        /// The cluster has left its history for good, by people's choice. Its revisions count other writes.
+        ABANDONED,
         /// It began with an empty disk under the old ids, while another member kept the original data.
         SECOND_CLUSTER,
         /// A restore has made it and was aborted. Its revision was raised, and counts no writes.

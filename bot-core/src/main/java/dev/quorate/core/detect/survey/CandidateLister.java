@@ -21,6 +21,7 @@ import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate.Condition;
 import dev.quorate.core.detect.survey.Candidate.History;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -244,15 +245,34 @@ record CandidateLister(ClusterState seen) {
 
     private Candidate toRestore(RestoreReach reach, boolean isOfFirstCluster) {
         var copy = reach.toCopy(seen.lineage());
-        var open = seen.lineage().continuity().openBreak().orElse(null);
-        var history = placeOf(copy);
-        if (open != null
-                && history == History.OURS
-                && reach.revision() <= open.fork().lastShared()) {
-            history = copy.cluster().stream().allMatch(open.lost().cluster()::equals) ? History.SHARED : history;
-        } else if (isOfFirstCluster) {
-            history = History.BEFORE_LOSS;
+        var history = isOfFirstCluster ? History.BEFORE_LOSS : placeOf(copy);
+        if (isAbandoned(reach)) {
+            history = History.ABANDONED;
+        } else if (isShared(reach)) {
+            history = History.SHARED;
         }
         return new Candidate(new Location.Restore(reach), Optional.of(copy), history, Condition.USABLE);
+    }
+
+    boolean isShared(RestoreReach reach) {
+        var copy = reach.toCopy(seen.lineage());
+        var open = seen.lineage().continuity().openBreak().orElse(null);
+        return open != null
+                && copy.timeline() == Copy.Timeline.UNKNOWN
+                && reach.revision() <= open.fork().lastShared()
+                && copy.cluster().stream().allMatch(open.lost().cluster()::equals);
+    }
+
+    /// A revision from before the last loss was settled cannot be higher than one that the cluster has had since,
+    /// unless it is of another history.
+    private boolean isAbandoned(RestoreReach reach) {
+        var snapshot = reach.snapshot();
+        var settled = seen.lineage().snapshots().settled().orElse(Instant.MIN);
+        var isBeyondLaterSighting = seen.before()
+                .filter(then -> snapshot.provenance().cluster().equals(Optional.of(then.cluster()))
+                        && reach.revision() > then.revision()
+                        && !reach.at().orElse(snapshot.at()).isAfter(settled))
+                .isPresent();
+        return isBeyondLaterSighting || (seen.lineage().trail().isInGap(snapshot.at()) && !snapshot.isOfAnotherTool());
     }
 }

@@ -41,7 +41,7 @@ public final class Survey {
     private Survey(ClusterState seen) {
         this.seen = seen;
         var lister = new CandidateLister(seen);
-        choice = RestoreChoice.of(seen);
+        choice = chooseRestore(seen);
         serving = lister.findServing();
         members = lister.listMembers();
         restores = lister.listRestores(choice);
@@ -53,9 +53,23 @@ public final class Survey {
         return new Survey(seen);
     }
 
-    /// What `latest` means, and the newer restore that people may want instead. It needs no look at the hosts.
+    /// What `latest` means, and the newer restore that people may want instead. Data from before a loss is no
+    /// choice once the cluster has had all of it again. This needs no look at the hosts.
     public static Optional<RestoreChoice> chooseRestore(ClusterState seen) {
-        return RestoreChoice.of(seen);
+        return RestoreChoice.of(seen)
+                .map(choice -> choice.afterLoss()
+                        .filter(newest -> new CandidateLister(seen).isShared(choice.best()))
+                        .map(newest -> new RestoreChoice(newest, Optional.empty(), false))
+                        .orElse(choice));
+    }
+
+    /// The snapshot that `latest` starts from. If the best one could not be fetched, it is the best on the bot's disk.
+    public static Optional<Snapshot> findLatestFile(ClusterState seen) {
+        var choice = chooseRestore(seen).filter(known -> known.afterLoss().isEmpty());
+        return choice.map(known -> known.best().snapshot())
+                .filter(one -> seen.catalog().isOnDisk(one)
+                        && seen.catalog().findFlaw(one).isEmpty())
+                .or(seen::snapshot);
     }
 
     public ClusterState seen() {
@@ -294,6 +308,7 @@ public final class Survey {
                 .map(open -> open.found().at())
                 .orElse(Instant.MIN);
         return first.filter(one -> one.history() != History.SHARED
+                        && one.history() != History.ABANDONED
                         && one.reach().orElseThrow().snapshot().at().isBefore(noticed))
                 .or(() -> ahead);
     }
@@ -306,15 +321,16 @@ public final class Survey {
         if (choice.isEmpty() || (held.isEmpty() && choice.get().afterLoss().isEmpty())) {
             return Optional.empty();
         }
-        var isBack = restores.getFirst().history() == History.SHARED
-                || held.filter(this::areKeysBack).isPresent();
+        var isBack = seen.lineage().continuity().openBreak().isPresent()
+                ? listRestoresOfLostData().isEmpty()
+                : held.filter(this::areKeysBack).isPresent();
         return isBack ? Optional.empty() : Optional.of(choice.get().best());
     }
 
-    /// The change log knows the deleted keys by name. Without it, only their number tells.
+    /// The change log knows the deleted keys and their values. Without it, only their number tells.
     private boolean areKeysBack(Snapshot beforeDeletion) {
         var lost = beforeDeletion.provenance().keysLost();
-        if (lost.isEmpty() || seen.lineage().continuity().openBreak().isPresent()) {
+        if (lost.isEmpty()) {
             return false;
         }
         if (seen.schedule().changeLog().findSpanOf(beforeDeletion).isPresent()) {
@@ -347,7 +363,8 @@ public final class Survey {
         if (first.copy().isEmpty() || second.copy().isEmpty()) {
             return false;
         }
-        if (first.history() == History.SHARED && second.history() == History.SINCE_LOSS) {
+        if (first.history() == History.ABANDONED
+                || (first.history() == History.SHARED && second.history() == History.SINCE_LOSS)) {
             return false;
         }
         var isFromFirstCluster =
@@ -367,6 +384,7 @@ public final class Survey {
     /// the best comes first.
     public List<Candidate> lossesOf(Copy kept) {
         return all().stream()
+                .filter(one -> one.history() != History.ABANDONED)
                 .filter(one -> !(one.history() == History.SHARED && kept.timeline() == Copy.Timeline.CURRENT))
                 .filter(one -> hasMoreThan(one, kept))
                 .toList();
