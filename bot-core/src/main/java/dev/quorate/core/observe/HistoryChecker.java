@@ -19,6 +19,7 @@ import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +131,12 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
 
     /// Describes a break that is certain.
     public Outcome noteBreak(HistoryMark mark, Sign sign, ClusterState seen) throws InterruptedException {
+        return noteBreak(mark, mark.sighting().at(), sign, seen);
+    }
+
+    /// The snapshots up to `servedUntil` are known to be of the mark's history.
+    private Outcome noteBreak(HistoryMark mark, Instant servedUntil, Sign sign, ClusterState seen)
+            throws InterruptedException {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return new Undecided();
         }
@@ -144,7 +151,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         var agreeing = findLargestGroup((hasAll ? answers : lacking).stream());
         var lost = mark.sighting();
         var firstLost = Math.min(lost.revision(), found.revision() + 1);
-        var lostUntil = lost.at();
+        var lostUntil = servedUntil;
         var lastShared = hasAll ? mark.evidence().revision() : 0;
         if (!agreeing.isEmpty()) {
             var source = agreeing.getFirst().member().endpoint();
@@ -157,7 +164,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 if (shared == Shared.NO) {
                     firstLost = Math.min(firstLost, snapshot.revision());
                     lostUntil = snapshot.at().isAfter(lostUntil) ? snapshot.at() : lostUntil;
-                } else if (shared == Shared.YES && !snapshot.at().isAfter(lost.at())) {
+                } else if (shared == Shared.YES && !snapshot.at().isAfter(servedUntil)) {
                     lastShared = Math.max(lastShared, snapshot.revision());
                 }
             }
@@ -186,7 +193,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 .toList();
         var without =
                 new ClusterState(seen.name(), seen.at(), seen.endpoints(), List.of(), earlier).with(seen.lineage());
-        return noteBreak(lost.mark(), sign, without) instanceof Broke(var now, _)
+        return noteBreak(lost.mark(), lost.fork().notBefore(), sign, without) instanceof Broke(var now, _)
                         && now.fork().lastShared() > lost.fork().lastShared()
                 ? Optional.of(now)
                 : Optional.empty();

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -182,14 +183,19 @@ public final class RevisionTracker {
 
         // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
         var wasUnused = mark == null || !mark.hasData();
-        if ((wasUnused || broke.isPresent()) && !(result instanceof HistoryChecker.Undecided)) {
-            var isRecent = wasUnused || open.found().at().plus(MAX_GAP).isAfter(clock.now());
-            var withGap =
-                    wasUnused ? trail : trail.with(new DataTrail.Gap(open.fork().notBefore(), clock.now()));
-            if (checker.isServing(open.mark(), seen)) {
+        var isOtherData = wasUnused || broke.isPresent();
+        // A newer disk of the same history is no break, but it takes a restart.
+        if ((isOtherData || !isUndisturbed) && !(result instanceof HistoryChecker.Undecided)) {
+            var losesWrites = broke.isPresent() && !wasUnused;
+            var isRecent = !losesWrites || open.found().at().plus(MAX_GAP).isAfter(clock.now());
+            var withGap = losesWrites ? trail.with(new DataTrail.Gap(open.fork().notBefore(), clock.now())) : trail;
+            // The cluster may have had the evidence all along, if that ends before the lost writes.
+            var mayBeBack = isOtherData
+                    || open.fork().lastShared() < open.mark().evidence().revision();
+            if (mayBeBack && checker.isServing(open.mark(), seen)) {
                 return isRecent ? new Checked(result, Optional.empty(), withGap) : new Checked(result, broke, trail);
             }
-            var nearer = isRecent ? checker.placeAgain(open, seen) : Optional.<LostHistory>empty();
+            var nearer = isOtherData && isRecent ? checker.placeAgain(open, seen) : Optional.<LostHistory>empty();
             if (nearer.isPresent()) {
                 return endIfBack(new Checked(result, nearer, withGap), seen);
             }
@@ -241,13 +247,20 @@ public final class RevisionTracker {
     }
 
     /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
+    /// So is a lower one than the change log had before this observation began.
     private static Optional<HistoryMark> findDrop(HistoryMark mark, ClusterState seen) {
-        return seen.before()
+        var logged = seen.schedule().changeLog().spans().stream()
+                .filter(span -> span.last().at().isBefore(seen.at())
+                        && span.last().revision() > mark.sighting().revision())
+                .map(span -> new Sighting(
+                        span.cluster(), span.last().revision(), 0, span.last().at()));
+        return Stream.concat(seen.before().stream(), logged)
                 .filter(last -> seen.health() instanceof ClusterHealth.Clear health
                         && last.cluster().equals(health.id())
                         && last.cluster().equals(mark.sighting().cluster())
                         && !last.at().isBefore(mark.sighting().at())
                         && last.revision() > health.revision())
+                .findFirst()
                 .map(last -> new HistoryMark(
                         last, mark.term(), mark.servedBy(), mark.evidence(), Optional.empty(), mark.v2()));
     }

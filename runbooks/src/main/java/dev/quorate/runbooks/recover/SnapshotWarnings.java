@@ -77,7 +77,9 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
             case CURRENT -> false;
             case UNKNOWN ->
                 restoredRevision() > Math.max(1, open.fork().lastShared())
-                        && (!snapshot.at().isAfter(open.fork().notBefore())
+                        && (Survey.of(seen).listRestoresOfLostData().stream()
+                                        .anyMatch(reach -> reach.snapshot().equals(snapshot))
+                                || !snapshot.at().isAfter(open.fork().notBefore())
                                 || restoredRevision() > present
                                 || findSpan()
                                         .filter(span -> span.first()

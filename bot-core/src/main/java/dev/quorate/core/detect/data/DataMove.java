@@ -3,6 +3,7 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
@@ -29,9 +30,19 @@ public final class DataMove {
     /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
     public static List<Cure> advise(String why, Address host, ClusterState seen, String label) {
         return findFocus(host, seen)
-                .map(focus -> focus.moveAside(label))
+                .map(focus -> focus.moveAside(findFreeLabel(label, host, seen)))
                 .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
                 .orElse(List.of());
+    }
+
+    /// `mv -n` would do nothing if an earlier move has taken the name.
+    public static String findFreeLabel(String label, Address host, ClusterState seen) {
+        var taken = seen.data(host).map(HostView.DataDirectory::entries).orElse(List.of());
+        var free = label;
+        for (var number = 2; taken.contains("member." + free); number++) {
+            free = label + "-" + number;
+        }
+        return free;
     }
 
     /// Returns what has the commands that set a member's data aside, and that put it back.

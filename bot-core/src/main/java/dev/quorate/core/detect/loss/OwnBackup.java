@@ -45,7 +45,7 @@ public final class OwnBackup {
         var host = newest.host();
         var lines = new ArrayList<String>();
         if (seen.data(host).filter(HostView.DataDirectory::hasMember).isPresent()) {
-            lines.add(focus.moveAside("before-backup"));
+            lines.add(focus.moveAside(DataMove.findFreeLabel("before-backup", host, seen)));
         }
         lines.add("cp -anT " + newest.path() + "/member " + focus.dataDirectory() + "/member");
         var why = (lead + " My newest backup is " + newest.words() + ", from " + Utc.day(newest.at()) + ".").strip();

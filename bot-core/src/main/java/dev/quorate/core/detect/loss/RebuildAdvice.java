@@ -234,7 +234,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         var focus = DataMove.findFocus(host, seen()).orElseThrow();
         var lines = new ArrayList<String>();
         if (seen().data(host).orElseThrow().hasMember()) {
-            lines.add(focus.moveAside(DataMove.labelOfReplaced(host, seen())));
+            lines.add(focus.moveAside(DataMove.findFreeLabel(DataMove.labelOfReplaced(host, seen()), host, seen())));
         }
         lines.add(focus.moveBackCommand(aside.suffix()));
         var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()

@@ -134,8 +134,8 @@ public final class Survey {
             return new WayOut.StopToRead(copies.runningWithLostData());
         }
         var member = ahead.stream().filter(one -> !one.isObstacle()).findFirst();
-        var restore =
-                findRestoreAheadOf(member.orElse(cluster)).filter(one -> member.isEmpty() || isAhead(one, cluster));
+        // A member gives way only to the restore that is advised once it is out of the way.
+        var restore = findRestoreOfLostData(cluster).filter(one -> member.isEmpty() || isAhead(one, member.get()));
         var kept = restore.or(() -> member).orElse(cluster);
         var best = findBackupAheadOf(kept).filter(one -> isAhead(one, cluster)).orElse(kept);
         if (best.equals(cluster)) {
@@ -291,26 +291,33 @@ public final class Survey {
                 .toList();
     }
 
-    /// Revisions do not rank the data of several losses. So beside a cluster that has lost data, the restore that the
-    /// snapshots point to wins if it is from before the loss.
-    private Optional<Candidate> findRestoreAheadOf(Candidate rival) {
-        var first = restores.stream().findFirst();
-        if (rival.history() == History.ABORTED_RESTORE) {
-            return first;
+    private Optional<Candidate> findRestoreAheadOf(Candidate member) {
+        return restores.stream()
+                .filter(one -> member.history() == History.ABORTED_RESTORE || isAhead(one, member))
+                .findFirst();
+    }
+
+    /// Revisions do not rank the data of several losses, so the restore that the snapshots point to wins if it is from
+    /// before the loss. But they cannot place one from between the last sighting and the loss, as the disks can.
+    private Optional<Candidate> findRestoreOfLostData(Candidate cluster) {
+        var ahead = restores.stream().filter(one -> isAhead(one, cluster)).toList();
+        var open = seen.lineage().continuity().openBreak().orElse(null);
+        if (ahead.isEmpty() || open == null) {
+            return ahead.stream().findFirst();
         }
-        var ahead = restores.stream().filter(one -> isAhead(one, rival)).findFirst();
-        if (ahead.isEmpty() || !(rival.location() instanceof Location.Serving)) {
-            return ahead;
-        }
-        var noticed = seen.lineage()
-                .continuity()
-                .openBreak()
-                .map(open -> open.found().at())
-                .orElse(Instant.MIN);
-        return first.filter(one -> one.history() != History.SHARED
-                        && one.history() != History.ABANDONED
-                        && one.reach().orElseThrow().snapshot().at().isBefore(noticed))
-                .or(() -> ahead);
+        var unplaced = ahead.stream()
+                .filter(one -> one.history() == History.BEFORE_LOSS && !open.isRepeated())
+                .filter(one -> takenAt(one).isAfter(open.fork().notBefore())
+                        && takenAt(one).isBefore(open.found().at()));
+        var chosen = restores.stream()
+                .limit(1)
+                .filter(one -> one.history() != History.SHARED && one.history() != History.ABANDONED)
+                .filter(one -> takenAt(one).isBefore(open.found().at()));
+        return Stream.of(unplaced, chosen, ahead.stream()).flatMap(some -> some).findFirst();
+    }
+
+    private static Instant takenAt(Candidate restore) {
+        return restore.reach().orElseThrow().snapshot().at();
     }
 
     /// Returns the best restore if the snapshots show a loss, unless the serving cluster has that data again.
