@@ -67,7 +67,19 @@ public record KeyLoss(
                         .filter(then -> then.fall().isInBulk()
                                 && then.at().isAfter(span.first().at())
                                 && (isNewest || then.at().isBefore(span.last().at())))
-                        .map(Past.Deletion::fall));
+                        .map(Past.Deletion::fall)
+                        .filter(fall -> !isNewest || !isUndone(fall, span.cluster(), seen)));
+    }
+
+    /// The watch keeps its note for a while after the keys are back.
+    private static boolean isUndone(KeyFall fall, ClusterId cluster, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.id().equals(cluster)
+                && history(seen)
+                        .map(KeyHistory::now)
+                        .filter(now -> now.revision() > fall.after().revision()
+                                && !fall.before().isHalvedAt(now))
+                        .isPresent();
     }
 
     /// For a cluster that cannot be asked: returns the last snapshot from before a deletion that the watch was

@@ -41,11 +41,12 @@ public record RestoreReach(
     }
 
     private static Optional<RestoreReach> before(KeyFall fall, Span span, ClusterState seen) {
-        var stop = findStop(fall, span, seen);
-        var point = new RestorePoint.AtRevision(stop.revision());
-        return span.contains(point)
-                ? Optional.of(along(span, span.findBase(point), Optional.of(stop), seen))
-                : Optional.empty();
+        return findLastingStop(fall, span, seen).flatMap(stop -> {
+            var point = new RestorePoint.AtRevision(stop.revision());
+            return span.contains(point)
+                    ? Optional.of(along(span, span.findBase(point), Optional.of(stop), seen))
+                    : Optional.empty();
+        });
     }
 
     /// Goes to the end of the span, whatever was deleted.
@@ -99,17 +100,22 @@ public record RestoreReach(
                 .orElseGet(() -> new Stop(fall.before().revision(), Optional.empty()));
     }
 
-    /// The counts only tell between which revisions the keys went. The log knows where that began.
+    /// The counts only tell between which revisions the keys went. The log knows where that began, and which
+    /// deletions were undone meanwhile.
     private static Optional<ChangeLogState.Deletion> findDeletion(KeyFall fall, Span span, ClusterState seen) {
         var had = fall.before();
         var lost = Math.min(had.keys() - fall.after().keys(), had.unleased().orElse(had.keys()));
-        return seen.schedule()
+        var between = seen.schedule()
                 .changeLog()
                 .deletionsIn(span)
                 .filter(one -> one.last() > had.revision()
                         && one.before() < fall.after().revision()
                         && 10 * one.keys() >= lost)
-                .findFirst();
+                .toList();
+        return between.stream()
+                .filter(one -> one.undoneUntil() == 0)
+                .findFirst()
+                .or(() -> between.reversed().stream().findFirst());
     }
 
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.

@@ -64,6 +64,11 @@ public record LostHistory(
                 && Stream.concat(saved, logged).allMatch(revision -> revision <= fork.lastShared());
     }
 
+    /// False if the mark's evidence ends before the lost writes. The cluster may then have had it all along.
+    public boolean hasLostEvidence() {
+        return fork.lastShared() < mark.evidence().revision();
+    }
+
     /// The cluster has lost data once more. The first loss stays the one that people are told about.
     public LostHistory repeatedAt(Instant now) {
         var later = now.isAfter(latest) ? now : latest.plusMillis(1);

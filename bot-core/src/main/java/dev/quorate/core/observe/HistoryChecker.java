@@ -164,7 +164,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 if (shared == Shared.NO) {
                     firstLost = Math.min(firstLost, snapshot.revision());
                     lostUntil = snapshot.at().isAfter(lostUntil) ? snapshot.at() : lostUntil;
-                } else if (shared == Shared.YES && !snapshot.at().isAfter(servedUntil)) {
+                } else if (shared == Shared.YES
+                        && (!snapshot.at().isAfter(servedUntil) || hasOtherId(snapshot, found))) {
                     lastShared = Math.max(lastShared, snapshot.revision());
                 }
             }
@@ -248,6 +249,14 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                         && one.provenance().cluster().orElse(lost.cluster()).equals(lost.cluster()))
                 .limit(MAX_SNAPSHOTS)
                 .toList();
+    }
+
+    /// Such a snapshot cannot be of the new history, however late it was taken.
+    private static boolean hasOtherId(Snapshot snapshot, Sighting found) {
+        return snapshot.provenance()
+                .cluster()
+                .filter(id -> !id.equals(found.cluster()))
+                .isPresent();
     }
 
     private List<Answer> ask(List<MemberData> members, KeyEvidence known, HistoryMark mark, Sighting now)

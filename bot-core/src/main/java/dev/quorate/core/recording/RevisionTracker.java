@@ -73,10 +73,12 @@ public final class RevisionTracker {
     /// What is known of a cluster's past.
     ///
     /// - `rebuilding`: the open runs that may serve another copy on trial, which says nothing about the history yet
+    /// - `recovered`: the break that a recovery has ended, until the first check after it
     private record Memory(
             Lineage lineage,
             Optional<HistoryMark> mark,
             Optional<LostHistory> lost,
+            Optional<LostHistory> recovered,
             Epoch epoch,
             List<PastRun> rebuilding,
             StoredTrail trail) {}
@@ -175,6 +177,11 @@ public final class RevisionTracker {
                 : Optional.<LostHistory>empty();
         var trail = memory.trail();
         if (open == null) {
+            var recovered =
+                    memory.recovered().filter(LostHistory::hasLostEvidence).orElse(null);
+            if (recovered != null && checker.isServing(recovered.mark(), seen)) {
+                trail = trail.with(new DataTrail.Gap(recovered.found().at(), clock.now()));
+            }
             var isIntact = result instanceof HistoryChecker.Continues && !isPoll(seen);
             // A cluster that was never written to had nothing to lose.
             var lost = broke.filter(one -> one.mark().hasData());
@@ -189,9 +196,7 @@ public final class RevisionTracker {
             var losesWrites = broke.isPresent() && !wasUnused;
             var isRecent = !losesWrites || open.found().at().plus(MAX_GAP).isAfter(clock.now());
             var withGap = losesWrites ? trail.with(new DataTrail.Gap(open.fork().notBefore(), clock.now())) : trail;
-            // The cluster may have had the evidence all along, if that ends before the lost writes.
-            var mayBeBack = isOtherData
-                    || open.fork().lastShared() < open.mark().evidence().revision();
+            var mayBeBack = isOtherData || open.hasLostEvidence();
             if (mayBeBack && checker.isServing(open.mark(), seen)) {
                 return isRecent ? new Checked(result, Optional.empty(), withGap) : new Checked(result, broke, trail);
             }
@@ -388,11 +393,10 @@ public final class RevisionTracker {
                 && stored.filter(text -> text.after().equals(epoch.rebuiltBy())).isEmpty();
         var lost =
                 lastBreak.filter(open -> !isRebuilt && runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
+        var ownMark = marks.readMark(cluster.name()).filter(text -> epoch.allows(text.after()));
         // Without a mark, a sighting is all there is. One from before a break that no rebuild has ended is not of
         // today.
-        var mark = marks.readMark(cluster.name())
-                .filter(text -> epoch.allows(text.after()))
-                .map(MarkText::toMark)
+        var mark = ownMark.map(MarkText::toMark)
                 .or(() -> lastBreak.isEmpty() || isRebuilt
                         ? findSighting(cluster.name(), replacement, lineage)
                                 .map(HistoryMark::of)
@@ -407,7 +411,17 @@ public final class RevisionTracker {
                         && run.touched()
                         && !run.state().isOver())
                 .toList();
-        return new Memory(lineage, mark, lost, epoch, rebuilding, trail);
+        var recovered = lastBreak.filter(open -> isRebuilt
+                && ownMark.isEmpty()
+                && replacement
+                        .filter(run -> run.kind() != PastRun.Kind.RESTORE && run.closesBreak())
+                        .isPresent()
+                && runs.stream()
+                                .filter(run -> run.closesBreak() && run.at().isAfter(open.latest()))
+                                .count()
+                        == 1
+                && runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
+        return new Memory(lineage, mark, lost, recovered, epoch, rebuilding, trail);
     }
 
     /// A recovery voids the earlier mark. If it then halts because its data is gone, only its own evidence shows that.

@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The first random nights with values, and those that are written out so that no change of the generator loses them.
 /// [NightsTest] plays any other seeds.
@@ -24,6 +26,15 @@ import org.junit.jupiter.api.Test;
 class DataNightsTest {
     private static final int COUNT = Sample.size(6, 100);
     private static final Cluster LONE_MEMBER = new Cluster(1, "3.6.17", false, false, false);
+
+    /// Each has shown a fault that the first seeds do not.
+    @ParameterizedTest
+    @ValueSource(longs = {1047300030, 1047300053, 1047300072, 1047300085, 1047300151, 1047300203, 1047300353})
+    void the_bot_advises_the_best_copy_in_a_rare_night(long seed) {
+        var verdict = DataOperator.play(DataNight.draw(seed));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
 
     @Test
     void after_each_of_two_accidents_the_bot_advises_the_best_copy() {
