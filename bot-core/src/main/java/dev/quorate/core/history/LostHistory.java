@@ -37,6 +37,12 @@ public record LostHistory(
         return new LostHistory(mark, found, latest, sign, later, holders);
     }
 
+    /// Forgets the histories between the first loss and the last, once the present one was compared.
+    public LostHistory foundAgainIn(Sighting present) {
+        var again = new Sighting(present.cluster(), present.revision(), present.index(), latest);
+        return new LostHistory(mark, again, latest, sign, fork, holders);
+    }
+
     /// Whether the cluster has all of this history that the bot has seen, saved or logged. A member that is down may
     /// have more, and no revision counts v2 keys.
     public boolean isBackIn(ClusterState seen, DataTrail trail) {

@@ -242,13 +242,24 @@ public final class RevisionTracker {
     /// break if that is all of it.
     synchronized void noteShared(Inventory cluster, HistoryBreak compared, long revision) {
         var memory = recall(cluster);
-        var lost = memory.lost().filter(open -> open.latest().equals(compared.latest()));
-        if (lost.isPresent() && memory.mark().isPresent()) {
-            marks.saveBreak(
-                    cluster.name(),
-                    MarkText.of(lost.get().sharedUpTo(revision), memory.epoch().rebuiltBy()),
-                    MarkText.of(memory.mark().get(), memory.epoch().name()));
+        var lost = memory.lost()
+                .filter(open -> open.latest().equals(compared.latest()))
+                .orElse(null);
+        var mark = memory.mark().orElse(null);
+        if (lost == null || mark == null) {
+            return;
         }
+        var shared = lost.sharedUpTo(revision);
+        if (compared.isRepeated() && lost.found().at().plus(MAX_GAP).isAfter(lost.latest())) {
+            var gap = new DataTrail.Gap(lost.fork().notBefore(), lost.latest());
+            shared = marks.saveTrail(cluster.name(), memory.trail().with(gap))
+                    ? shared.foundAgainIn(mark.sighting())
+                    : shared;
+        }
+        marks.saveBreak(
+                cluster.name(),
+                MarkText.of(shared, memory.epoch().rebuiltBy()),
+                MarkText.of(mark, memory.epoch().name()));
     }
 
     /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
