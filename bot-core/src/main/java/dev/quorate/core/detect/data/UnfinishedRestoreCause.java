@@ -1,6 +1,5 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -8,7 +7,6 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,12 +39,6 @@ public final class UnfinishedRestoreCause implements HostCause {
                 .shownBy(host.evidence("Its data has revision " + revision + (isForeign ? " and a new cluster id" : "")
                         + ", and has never had a leader."));
         return Optional.of(new DataLossCures(host).addCures(finding));
-    }
-
-    /// Whether this finding is about a restore by hand, from whose result no plan can go on.
-    public static boolean needsSnapshotAgain(Finding finding, ClusterState seen) {
-        return finding.code().equals(MisplacedWalCause.OLD_WAL)
-                || (finding.subject() instanceof Subject.Host(var host) && seen.holdsForeignRestore(host));
     }
 
     public static boolean isHalfRestored(Code code) {
