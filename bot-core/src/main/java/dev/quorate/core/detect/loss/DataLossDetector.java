@@ -62,7 +62,7 @@ public final class DataLossDetector implements Detector {
             Layer.CLUSTER,
             Severity.NOTE,
             "The missing keys are back, but writes from the meantime may be gone.",
-            "Somebody has brought the earlier data back without a plan, by mounting the right disk or by a restore.",
+            "The earlier data came back with the right disk, a restore by hand or a recovery.",
             "Let the clients repeat those writes. The note ends after a day.");
 
     private static final Duration RETURN_NOTE_TIME = Duration.ofDays(1);
