@@ -59,8 +59,15 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             if (settled.isPresent()) {
                 return settled.get();
             }
-            if (change instanceof PodAction.DiscardSnapshot) {
+            if (change instanceof PodAction.DiscardSnapshot || change instanceof PodAction.LockVolume) {
                 return runScript(change, change.pod().helper());
+            }
+            if (isLockInTheWay(change)) {
+                var unlock = new PodAction.LockVolume(change.pod(), pod.facts().template().dataDirectory(), false);
+                var outcome = runScript(unlock, change.pod().helper());
+                if (!(outcome instanceof CallOutcome.Done)) {
+                    return outcome;
+                }
             }
             PodChanger.change(access.writer(), change, pod, requests);
             return DONE.orElseThrow();
@@ -76,12 +83,22 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
                 .orElseGet(() -> runScript(action, helper));
     }
 
-    private CallOutcome runScript(Action.OnHost action, String helper) {
-        return access.scriptsFor(pod)
-                .change(access.writer().shell(pod.namespace(), pod.name(), helper), action, requests.timeLeft());
+    /// An earlier plan may have left the lock. A start in this pod has lifted it already.
+    private boolean isLockInTheWay(PodAction action) {
+        var hasHelper = !pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded);
+        return action.effects().mayStartEtcd() && hasHelper && pod.facts().repair().joinContainers().findAny().isEmpty();
     }
 
-    /// Returns the outcome if nothing is to be sent.
+    private CallOutcome runScript(Action.OnHost action, String helper) {
+        var own = pod.listAttempts(helper);
+        if (!own.isEmpty() && own.getLast().state() instanceof PodFacts.Waiting) {
+            return new CallOutcome.NotNow("the container " + own.getLast().name() + " of " + pod.name() + " has not started yet");
+        }
+        var running = pod.findHelper(Optional.of(helper)).orElse(helper);
+        return access.scriptsFor(pod).change(access.writer().shell(pod.namespace(), pod.name(), running), action, requests.timeLeft());
+    }
+
+/// Returns the outcome if nothing is to be sent.
     private Optional<CallOutcome> judge(PodAction action) throws KubernetesException {
         var target = action.pod();
         if (!target.name().equals(pod.name()) || !target.namespace().equals(pod.namespace())) {
@@ -99,7 +116,8 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.RunRestoreTool run -> requireHelper(target.helper()).or(() -> judgeTool(run));
             case PodAction.DiscardSnapshot discard ->
                 requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
-            case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
+            case PodAction.LockVolume _ -> requireHelper(target.helper()).or(this::requireHeld);
+case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);
         };
@@ -113,11 +131,11 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         if (live.isEmpty()) {
             return Optional.of(new CallOutcome.NotNow(describePod()));
         }
-        return pod.hasContainer(action.pod().helper()) ? DONE : SEND;
+        return pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded) ? SEND : DONE;
     }
 
     private Optional<CallOutcome> judgeStart(PodAction.StartInPod action) {
-        return pod.listStarts(action.container()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded)
+        return pod.listAttempts(action.container()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded)
                 ? requireStopped()
                 : DONE;
     }

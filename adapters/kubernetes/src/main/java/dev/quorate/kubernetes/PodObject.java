@@ -47,8 +47,14 @@ record PodObject(PodFacts facts, JsonNode json) {
                 .or(() -> running.reversed().stream().findFirst());
     }
 
-    /// Returns the containers that one StartInPod has added so far.
-    List<PodRepairFacts.Ephemeral> listStarts(String container) {
+    /// Kubernetes never restarts an ephemeral container, so each further attempt has a number appended.
+    String nameNextAttempt(String container) {
+        var earlier = listAttempts(container).size();
+        return container + (earlier == 0 ? "" : "-" + (earlier + 1));
+    }
+
+    /// Returns the containers that one action has added so far.
+    List<PodRepairFacts.Ephemeral> listAttempts(String container) {
         return facts.repair().containers().stream()
                 .filter(one -> one.name().matches(Pattern.quote(container) + "(-\\d+)?"))
                 .toList();

@@ -1,5 +1,7 @@
 package dev.quorate.core.advice;
 
+import java.util.stream.Stream;
+
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
@@ -15,14 +17,24 @@ import java.util.Optional;
 ///
 /// - `findings`: in the order in which to act on them, with only the cures that work now
 /// - `first`: the finding whose cures are the next step; empty if nothing needs doing, or nothing can be done
-public record Advice(List<Finding> findings, Optional<Finding> first) {
+/// - `holds`: what stops the damage, and comes before the cures of `first`
+public record Advice(List<Finding> findings, Optional<Finding> first, Optional<Cure> holds) {
     public Advice {
         findings = List.copyOf(findings);
     }
 
+    public Advice(List<Finding> findings, Optional<Finding> first) {
+        this(findings, first, Optional.empty());
+    }
+
+    /// Returns the same next step beside other findings.
+    public Advice withFindings(List<Finding> others) {
+        return new Advice(others, first, holds);
+    }
+
     /// The next step, in the order to follow it. It ends with what to type next.
     public List<Cure> nextStep() {
-        return first.map(finding -> endWithCommand(finding.cures())).orElse(List.of());
+        return endWithCommand(Stream.concat(holds.stream(), first.stream().flatMap(finding -> finding.cures().stream())).toList());
     }
 
     /// Returns `first` with the whole next step as its cures.
@@ -59,9 +71,23 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
         return rows;
     }
 
+    /// What a report says right below its headline, because it cannot wait until the rest is read.
+    public List<Report.Row> openingRows() {
+        return holds.map(cure -> Stream.concat(FindingText.cures(List.of(cure)).stream(), Stream.of(Report.Row.GAP)).toList()).orElse(List.of());
+    }
+
+    /// The rest of the next step, for a report that has the `openingRows`.
+    public List<Report.Row> closingRows() {
+        if (holds.isEmpty()) {
+            return rows();
+        }
+        var rest = nextStep().stream().skip(1).flatMap(cure -> cure.spelledOut().stream()).toList();
+        return Stream.concat(Stream.of(Report.Row.text("First run the commands at the top of this message.")), FindingText.cures(rest).stream()).toList();
+    }
+
     /// Names the host to begin with, where several things are wrong.
     Optional<String> describeFirstHost() {
-        return first.flatMap(this::describeFirstHost);
+        return holds.isPresent() ? Optional.empty() : first.flatMap(this::describeFirstHost);
     }
 
     private Optional<String> describeFirstHost(Finding finding) {

@@ -1,5 +1,11 @@
 package dev.quorate.core.advice;
 
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.detect.pod.EmptyPodHolds;
+import dev.quorate.core.finding.Severity;
+import java.util.function.UnaryOperator;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
@@ -29,7 +35,8 @@ import java.util.stream.Stream;
 
 /// The one answer to "what should a person do next?". Questions, refusals, cards, halted runs, the watch and the page
 /// all ask it. Each command is planned before it is shown. One that would be refused is left out, and the remedy of
-/// its refusal takes its place. [AdviceOrder] decides which finding is next.
+/// its refusal takes its place. [AdviceOrder] decides which finding is next, and [EmptyPodHolds] come before it. A
+/// critical finding always gets a next step: if no cure is left, [LastResort] gives it.
 public final class Advisor {
     private static final Set<RefusalCode> HOST_OBSTACLES =
             Set.of(RefusalCode.HOST_NOT_READY, RefusalCode.UNSUPPORTED_INSTALLATION);
@@ -53,14 +60,25 @@ public final class Advisor {
         var checked = found.stream()
                 .map(finding -> finding.matters() ? withWorkingCures(finding) : forNotes.withWorkingCures(finding))
                 .toList();
-        var next = AdviceOrder.findFirstToCure(
-                found,
-                finding -> !withWorkingCures(finding).cures().isEmpty(),
-                finding -> !isRefused(printStopIfRefused(finding.cures().getFirst())));
-        return new Advice(checked, next.map(this::withWorkingCures));
+        var urgent = found.stream().filter(finding -> finding.severity() == Severity.CRITICAL && Findings.affectsHealth(finding)).toList();
+        var holds = urgent.isEmpty() ? Optional.<Cure>empty() : new EmptyPodHolds(seen).advise();
+        var held = holds.map(Cure::lines).orElse(List.of());
+        UnaryOperator<Finding> afterHolds = finding -> finding.withCures(dropCovered(withWorkingCures(finding).cures(), held));
+        var next = AdviceOrder.findFirstToCure(found, finding -> !afterHolds.apply(finding).cures().isEmpty(), finding -> !isRefused(printStopIfRefused(finding.cures().getFirst()))).map(afterHolds);
+        return new Advice(checked, next.or(() -> holds.isPresent() ? Optional.of(afterHolds.apply(urgent.getFirst())) : new LastResort(this, seen).advise(urgent)), holds);
     }
 
-    /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
+    /// Leaves out the work by hand that these lines have done.
+    private static List<Cure> dropCovered(List<Cure> cures, List<String> done) {
+        return cures.stream().filter(cure -> cure.lines().isEmpty() || !done.containsAll(cure.lines())).map(cure -> cure instanceof Cure.Choice(var words, var yes, var no) ? new Cure.Choice(words, dropCoveredUnlessAll(yes, done), dropCoveredUnlessAll(no, done)) : cure).toList();
+    }
+
+    private static List<Cure> dropCoveredUnlessAll(List<Cure> answer, List<String> done) {
+        var rest = dropCovered(answer, done);
+        return rest.isEmpty() ? answer : rest;
+    }
+
+/// Returns the refusal without the commands that would be refused too, and with the next step at its end.
     public Refusal addNextStep(Refusal refusal, Advice advice) {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
         var advised = Remedy.of(advice.nextStep()).commands();
@@ -202,9 +220,12 @@ public final class Advisor {
         if (!(cure instanceof Cure.Command command && command.isStop())) {
             return cure;
         }
-        return findRefusal(command.request())
-                .filter(refusal -> HOST_OBSTACLES.contains(refusal.code()))
-                .flatMap(_ -> new StopAdvice(new Address(command.request().object()), seen)
+        var host = new Address(command.request().object());
+        var pod = ObservedPod.at(host, seen);
+        if (pod.isPresent() && !(seen.health() instanceof ClusterHealth.Clear)) {
+            return pod.get().hold(command.words() + " This holds the pod:");
+        }
+        return findRefusal(command.request()).filter(refusal -> HOST_OBSTACLES.contains(refusal.code())).flatMap(_ -> new StopAdvice(host, seen)
                         .byHand(command.words() + " I cannot plan that on this host as it is."))
                 .orElse(cure);
     }

@@ -20,8 +20,13 @@ public record AsideCopy(Address host, String path, long revision, boolean strand
         this(host, path, revision, false);
     }
 
+    /// The name of its directory.
+    public String name() {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
     /// What follows `member.` in its name.
     public String suffix() {
-        return path.substring(path.lastIndexOf('.') + 1);
+        return name().substring(name().indexOf('.') + 1);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.core.cluster;
 
+import java.util.Optional;
+
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,7 +64,10 @@ public record BotCommand(Verb verb, String object, String clause) {
         }
     }
 
-    public static final BotCommand RESTART_MEMBERS = of(Verb.RESTART_MEMBERS, "");
+    /// The word with which the object of a recovery names a directory on its host.
+    public static final String BACKUP = "backup";
+
+public static final BotCommand RESTART_MEMBERS = of(Verb.RESTART_MEMBERS, "");
     public static final BotCommand SAVE_SNAPSHOT = of(Verb.SAVE_SNAPSHOT, "");
     public static final BotCommand DEFRAGMENT = of(Verb.DEFRAGMENT_CLUSTER, "");
     public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");
@@ -133,6 +138,10 @@ public record BotCommand(Verb verb, String object, String clause) {
         return of(Verb.RECOVER_CLUSTER, survivor.value());
     }
 
+    public static BotCommand recover(AsideCopy backup) {
+        return of(Verb.RECOVER_CLUSTER, backup.host() + " " + BACKUP + " " + backup.name());
+    }
+
     public static BotCommand restore(Snapshot snapshot) {
         return of(Verb.RESTORE_CLUSTER, snapshot.fileName());
     }
@@ -201,6 +210,17 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     public static BotCommand explain(OpenRun run) {
         return of(Verb.EXPLAIN, run.plan());
+    }
+
+    /// The object without the name of a backup.
+    public String subject() {
+        return backup().isPresent() ? object.split(" ", 2)[0] : object;
+    }
+
+    /// The directory that a recovery starts from, unless that is the member's own.
+    public Optional<String> backup() {
+        var words = object.split(" " + BACKUP + " ", 2);
+        return verb == Verb.RECOVER_CLUSTER && words.length == 2 ? Optional.of(words[1]) : Optional.empty();
     }
 
     /// Returns this recovery or restore without these hosts.

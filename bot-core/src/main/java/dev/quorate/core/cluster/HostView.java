@@ -561,6 +561,9 @@ public sealed interface HostView {
             this(path, exists, mode, owner, entries, wal, end, Optional.empty(), Optional.empty(), false);
         }
 
+        /// Stands among the entries for the file that locks a pod's volume. Its real name is `proxy`.
+        public static final String START_LOCK = "(start lock)";
+
         public DataDirectory {
             entries = entries.stream().sorted().toList();
         }
@@ -606,6 +609,11 @@ public sealed interface HostView {
         /// becomes a proxy.
         public boolean hasProxy() {
             return entries.contains("proxy");
+        }
+
+        /// Whether a plan has locked the start of etcd on this volume of a pod.
+        public boolean isStartLocked() {
+            return entries.contains(START_LOCK);
         }
 
         /// Checks whether an etcd started here keeps its identity. Without a log it would found another cluster, or

@@ -1,5 +1,13 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.question.DiagnoseQuestion;
+import java.time.Duration;
+import dev.quorate.core.run.LastingCause;
+import dev.quorate.core.question.BriefDiagnosis;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.runner.RunQueue;
+
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
@@ -51,7 +59,9 @@ public record ClusterQuestionHandler(
         Supplier<SnapshotProvider> snapshots,
         Clock clock) {
 
-    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
+    private static final Duration HALT_WAIT = Duration.ofSeconds(20);
+
+void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
         answer(incoming, command, List.of());
     }
 
@@ -70,19 +80,19 @@ public record ClusterQuestionHandler(
             case RoomDirectory.NotFound(var refusal) ->
                 notifier.tellWithButtons(
                         incoming.place(), new Notice.Refused(refusal), buttonsPerCluster(incoming, command));
-            case RoomDirectory.Found(var queue) -> answer(incoming, command, named, queue.cluster());
+            case RoomDirectory.Found(var queue) -> answer(incoming, command, named, queue);
         }
     }
 
     private void answer(
-            IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, ClusterReader cluster)
-            throws InterruptedException {
-        var question = command.question();
+            IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, RunQueue queue) throws InterruptedException {
+var cluster = queue.cluster();
+var question = command.question();
         if (question instanceof ChangesQuestion changes) {
             answerChanges(incoming, changes, cluster);
             return;
         }
-        var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster));
+        var seen = afterBlockedRun(queue, observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster)));
         var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
@@ -95,17 +105,35 @@ public record ClusterQuestionHandler(
             return;
         }
         var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(command.member());
-        sendReport(
-                incoming,
-                question,
-                RebootWarning.answer(question, member, named, seen, planner),
-                seen.name(),
-                seen.at());
+        var answer = RebootWarning.answer(question, member, named, seen, planner);
+        sendReport(incoming, question, addNextStep(answer, question, cluster, seen), seen.name(), seen.at());
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
             question.followUp(member, seen, later, planner)
                     .ifPresent(report -> sendReport(incoming, question, report, later.name(), later.at()));
         }
+    }
+
+    /// A run that waits in vain is about to halt. Only then can an answer name a next step that works.
+    private ClusterState afterBlockedRun(RunQueue queue, ClusterState seen) throws InterruptedException {
+        var running = queue.activeRun().filter(run -> run.state() == RunState.RUNNING && !run.mark().isUndo());
+        if (running.flatMap(run -> LastingCause.find(run, seen)).filter(LastingCause::isCertain).isEmpty()) {
+            return seen;
+        }
+        queue.awaitIdle(HALT_WAIT);
+        return OpenRuns.addTo(seen, recorder);
+    }
+
+    /// Without a quorum, every answer ends with the next step. That needs the data on the hosts, which few questions
+    /// read.
+    private Report addNextStep(Report report, Question question, ClusterReader cluster, ClusterState seen) throws InterruptedException {
+        if (seen.health() instanceof ClusterHealth.Clear || question instanceof DiagnoseQuestion || question instanceof SituationQuestion) {
+            return report;
+        }
+        var health = new HealthQuestion();
+        var known = question.details().containsAll(health.details()) ? seen : observeHealth(cluster, List.of());
+        var advice = new Advisor(planning.plannerForAnswer(cluster, clock, health), known).advise();
+        return new BriefDiagnosis(known, advice).withNextStep(report);
     }
 
     /// The change log needs no observation, so it answers at once while etcd is down.

@@ -209,7 +209,7 @@ public final class Commands {
                 List.of(sudo(at, command("install -D -m 0600 /dev/stdin", directory + "/" + name))
                         + command(" <", file));
             case Action.RestoreData made -> restoreCommands(made, wal);
-            case PodAction onPod -> new PodCommands(onPod.pod(), Optional.empty(), false).of(onPod);
+            case PodAction onPod -> new PodCommands(onPod.pod(), Optional.empty(), Optional.empty(), false).of(onPod);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }

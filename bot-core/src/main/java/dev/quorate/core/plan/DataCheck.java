@@ -107,8 +107,7 @@ public sealed interface DataCheck extends Check {
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " has newer data than " + host + ": "
-                            + found.get().words() + " against " + own.get().words()
-                            + ". End this run with `abort`, and ask " + BotCommand.DIAGNOSE);
+                            + found.get().words() + " against " + own.get().words());
                 }
             }
             var unread = others.stream()

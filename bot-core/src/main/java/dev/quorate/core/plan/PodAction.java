@@ -43,7 +43,7 @@ public sealed interface PodAction extends Action.OnHost {
     }
 
     /// Add the helper: an idle container with etcd's user and its data volume, in which the bot's scripts run.
-    /// `podUid` is empty for the pod that follows one which the plan has deleted.
+    /// `podUid` is empty if any pod of this name will do. If the helper has ended, the next has a number appended.
     record AddShellContainer(PodTarget pod, Optional<String> podUid, String image) implements PodAction {
         @Override
         public Effects effects() {
@@ -89,6 +89,15 @@ public sealed interface PodAction extends Action.OnHost {
     /// Delete the snapshot that was sent for `restore`, and what RunRestoreTool has made of it. A volume is small, and
     /// has no shell with which a person could do that.
     record DiscardSnapshot(PodTarget pod, Action.RestoreData restore) implements PodAction {
+        @Override
+        public Effects effects() {
+            return Effects.ofFileChange(host());
+        }
+    }
+
+    /// Lock the start of etcd on the volume, or lift that lock. A hold ends with its pod, while this also stops etcd
+    /// in the next one. Each action that starts etcd lifts it.
+    record LockVolume(PodTarget pod, String dataDirectory, boolean isLocked) implements PodAction {
         @Override
         public Effects effects() {
             return Effects.ofFileChange(host());

@@ -132,6 +132,22 @@ public sealed interface PodCheck extends Check {
         }
     }
 
+    /// The start of etcd is locked on the volume, or it is not. An etcd that answers has met no lock.
+    record VolumeLocked(PodTarget pod, boolean isLocked) implements PodCheck {
+        @Override
+        public String words() {
+            return "the start of etcd on the volume of " + pod.name() + (isLocked ? " is locked" : " is not locked");
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            if (!isLocked && seen.findAnswerAt(pod.host()).isPresent()) {
+                return Verdict.holds(words());
+            }
+            return VerdictFactory.checkDataDir(seen, pod.host(), data -> data.isStartLocked() == isLocked ? Verdict.holds(words()) : Verdict.not(new VolumeLocked(pod, !isLocked).words()));
+        }
+    }
+
     /// The learner in the held pod has all that the cluster had when it joined, so a restart interrupts no transfer.
     /// With a `quota`, its database also fits that.
     ///

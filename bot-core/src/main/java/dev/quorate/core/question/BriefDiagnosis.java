@@ -1,5 +1,9 @@
 package dev.quorate.core.question;
 
+import java.util.Collections;
+import dev.quorate.core.finding.FindingText;
+import java.util.stream.Stream;
+
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -19,6 +23,9 @@ public record BriefDiagnosis(ClusterState seen, Advice advice) {
 
     /// Returns the rows with the verdict, the faults and the next step at their end.
     public Report below(List<Report.Row> answer) {
+        if (isOutage()) {
+            return withNextStep(Report.of(answer)).judging(false).about(advice.findings());
+        }
         var rows = new ArrayList<>(answer);
         var faults = listFaults();
         var buttons = new ArrayList<String>();
@@ -36,6 +43,27 @@ public record BriefDiagnosis(ClusterState seen, Advice advice) {
                 .judging(Findings.areHealthy(seen, advice.findings()))
                 .about(advice.findings())
                 .offering(buttons);
+    }
+
+    /// Returns the report with the whole next step, unless it has that already. The holds follow its first line.
+    public Report withNextStep(Report report) {
+        if (!isOutage() || Collections.indexOfSubList(report.rows(), advice.closingRows()) >= 0) {
+            return report;
+        }
+        var rows = new ArrayList<>(report.rows());
+        rows.addAll(rows.getFirst().style() == Report.Style.HEADLINE ? 1 : 0, advice.openingRows());
+        rows.add(Report.Row.GAP);
+        if (!rows.contains(headline())) {
+            rows.add(Report.Row.text(headline().text()));
+        }
+        rows.addAll(FindingText.cause(advice.first().orElseThrow().withoutLogs()));
+        rows.addAll(advice.closingRows());
+        var buttons = Stream.of(advice.commands(), report.buttons(), List.of(BotCommand.DIAGNOSE.typed()));
+        return report.withRows(rows).offering(buttons.flatMap(List::stream).distinct().toList());
+    }
+
+    private boolean isOutage() {
+        return !(seen.health() instanceof ClusterHealth.Clear) && advice.first().isPresent();
     }
 
     public Report.Row headline() {

@@ -1,5 +1,11 @@
 package dev.quorate.core.runner;
 
+import java.util.Optional;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.run.LastingCause;
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.cluster.Copies;
+
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
@@ -54,6 +60,9 @@ record HaltHandler(
         Function<Inventory, Planner> planners,
         Clock clock) {
     private static final int MAX_FINDINGS = 2;
+
+    /// The advisor gets the stored data that `diagnose` has too.
+    private static final Set<Detail> CAUSES = Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES);
 
     /// The step at the mark has failed.
     StepOutcome onStepFailed(RunProgress progress, ClusterState seen, StepFailure failure) throws InterruptedException {
@@ -183,13 +192,8 @@ record HaltHandler(
     /// left out if it is the command that every halt ends with.
     private String diagnose(RunProgress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var halting = OpenRuns.asHalted(progress, retryCanWork, recorder);
-        // The advisor gets the stored data and the past that `diagnose` has too.
-        var read = new Observer(clock)
-                .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
-        var known = past.addClusterHistory(read, cluster.inventory());
-        var halted = known.with(known.exam().beside(List.of(halting)));
-        var advice = new Advisor(planners.apply(cluster.inventory()), halted).advise();
-        var causes = advice.findings().stream()
+        var advice = advise(withPast(new Observer(clock).observe(cluster, new Purpose.MoreDetails(seen), CAUSES), List.of(halting)));
+var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isAboutOpenRun(finding)
                         && finding.layer() != Layer.UNKNOWN
@@ -206,6 +210,37 @@ record HaltHandler(
         var isUsual = cures.stream().allMatch(Cure.Command.class::isInstance)
                 && (!retryCanWork || (causes.isEmpty() && beginsWithRetry));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
+    }
+
+    /// The step cannot go on, though it has not failed.
+    StepOutcome onHalt(RunProgress progress, ClusterState seen, HaltCode code, String why, boolean retryCanWork) throws InterruptedException {
+        return askPerson(code, why, retryCanWork, diagnose(progress, seen, retryCanWork), HaltedRunText.describeAbort(progress));
+    }
+
+    Optional<LastingCause> findLastingCause(RunProgress progress) throws InterruptedException {
+        return LastingCause.find(progress, observeAnew(List.of(OpenRuns.asHalted(progress, true, recorder))));
+}
+
+/// Returns the next step, on a new line, if the run that ends now leaves an outage or a loss of data behind.
+    String adviseAfterEnd(ClusterState seen) throws InterruptedException {
+        if (seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).unique().isEmpty()) {
+            return "";
+        }
+        var rows = advise(observeAnew(List.of())).rows();
+        return rows.isEmpty() ? "" : "\n" + FindingText.inOneText(rows);
+    }
+
+    private ClusterState observeAnew(List<OpenRun> runs) throws InterruptedException {
+        return new Observer(clock).observe(cluster, new Purpose.ForAnswer(List.of(), seen -> withPast(seen, runs)), CAUSES);
+    }
+
+    private ClusterState withPast(ClusterState seen, List<OpenRun> runs) {
+        var known = past.addClusterHistory(seen, cluster.inventory());
+        return known.with(known.exam().beside(runs));
+    }
+
+private Advice advise(ClusterState seen) {
+        return new Advisor(planners.apply(cluster.inventory()), seen).advise();
     }
 
     /// Undoes the steps of a plan whose reason is gone.

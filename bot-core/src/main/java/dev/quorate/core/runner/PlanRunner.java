@@ -198,7 +198,7 @@ final class PlanRunner {
                         + AbortedRunText.describeWorkAfterAbort(progress)
                         + AbortedRunText.describeHostOnlyData(seen, stopped)
                         + SetAsideDataText.describeStrandedWrites(seen)
-                        + locks);
+                        + locks) + haltHandler.adviseAfterEnd(seen);
         if (isFullySelfAborted(progress)) {
             return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
         }

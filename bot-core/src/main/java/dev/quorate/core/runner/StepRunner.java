@@ -92,7 +92,7 @@ public final class StepRunner implements AutoCloseable {
         var absenceWait = new AbsenceWait(
                 clock,
                 how -> recorder.append(
-                        id, new RunEvent.Advanced(recorder.progress(id).mark(), how)));
+                        id, new RunEvent.Advanced(recorder.progress(id).mark(), how)), haltHandler::findLastingCause);
         this.run = new StepContext(id, recorder, observer, absenceWait, clock, context.goingDown());
         this.notNowPauses = new NotNowPauses(clock);
         var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
@@ -211,7 +211,7 @@ public final class StepRunner implements AutoCloseable {
                 haltHandler.onDrift(run.progress(), seen, unexplained);
             case StepDecision.VoidPlan(var code, var why) -> haltHandler.voidPlan(code, why);
             case StepDecision.Halt(var code, var why, var retryCanWork) ->
-                haltHandler.askPerson(code, why, retryCanWork);
+                haltHandler.onHalt(run.progress(), observer.observeAll(), code, why, retryCanWork);
         };
     }
 

@@ -40,7 +40,7 @@ final class UnknownOutcomeWait {
                 attempt.blocksMember() ? Duration.ofSeconds(attempt.step().waitSeconds()) : TIMEOUT);
     }
 
-    StepDecision decide(ClusterState seen) {
+    StepDecision decide(ClusterState seen) throws InterruptedException {
         return switch (attempt.verify(seen)) {
             case Verdict.Holds(var words) -> new Verified(words, seen, false);
             case Verdict.Unchecked(var why) -> Verified.unchecked(why, seen);
@@ -48,7 +48,7 @@ final class UnknownOutcomeWait {
         };
     }
 
-    private StepDecision whileUnmet(ClusterState seen, String why) {
+    private StepDecision whileUnmet(ClusterState seen, String why) throws InterruptedException {
         var mark = attempt.mark();
         var progress = run.progress();
         if (RebootHandler.hasReboot(progress, seen)) {
@@ -70,7 +70,8 @@ final class UnknownOutcomeWait {
             run.reportProgress(mark, why);
         }
         var awaitsReturn = !attempt.blocksMember() && run.absenceWait().shouldWait(progress, seen);
-        if (awaitsReturn || timer.hasTimeLeft()) {
+        var isInVain = run.absenceWait().isInVain() && clearSince.isEmpty();
+if (awaitsReturn || (timer.hasTimeLeft() && !isInVain)) {
             return new Poll(timer.nextPause());
         }
         var doubt = "I cannot tell whether " + mark + " happened: " + why + ".";

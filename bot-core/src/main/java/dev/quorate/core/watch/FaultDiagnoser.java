@@ -67,7 +67,7 @@ final class FaultDiagnoser {
         }
         var advice = valid.get().advice();
         var ofSnapshots = poll.findings().stream().filter(Findings::isAboutSnapshots);
-        return new Advice(Stream.concat(advice.findings().stream(), ofSnapshots).toList(), advice.first());
+        return advice.withFindings(Stream.concat(advice.findings().stream(), ofSnapshots).toList());
     }
 
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.

@@ -1,5 +1,7 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.HostView;
+
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.plan.Action;
@@ -263,6 +265,9 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
         var data = replica.host.data;
         if (set.brokenRevisions.contains(pod.revision)) {
             return Optional.of("flag provided but not defined: -no-such-flag");
+        }
+        if (replica.host.dataDirEntries.contains(HostView.DataDirectory.START_LOCK)) {
+            return Optional.of(data.isPresent() ? "invalid datadir; both member and proxy directories exist" : "panic: v2 http proxy has already been deprecated in 3.6");
         }
         return data.filter(replica.damagedLogs::contains)
                 .map(_ -> "proto: integer overflow")

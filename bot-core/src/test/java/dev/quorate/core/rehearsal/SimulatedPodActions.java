@@ -1,5 +1,7 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.HostView;
+
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Probe;
@@ -25,7 +27,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             return refuse(FORBIDDEN);
         }
         if (action instanceof PodAction change) {
-            return set.admitsChanges || change instanceof PodAction.DiscardSnapshot ? change(change) : refuse(DENIED);
+            return set.admitsChanges || change instanceof PodAction.DiscardSnapshot || change instanceof PodAction.LockVolume ? change(change) : refuse(DENIED);
         }
         return inHelper(replica.pod.filter(pod -> pod.deleted.isEmpty()), pod -> changeData(pod, action));
     }
@@ -34,6 +36,9 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
     private CallOutcome inHelper(Optional<SimulatedPod> pod, Function<SimulatedPod, CallOutcome> script) {
         if (pod.filter(one -> !one.ephemerals.isEmpty()).isEmpty()) {
             return refuseOtherPod();
+        }
+        if (pod.orElseThrow().ephemerals.getLast().run.isEmpty() && !pod.orElseThrow().hasRunningHelper() && replica.nodeLost.isEmpty()) {
+            return new CallOutcome.NotNow("the helper of " + replica.name() + " has not started yet");
         }
         return new SimulatedPodView(set, replica).isVolumeInReach()
                 ? script.apply(pod.orElseThrow())
@@ -118,16 +123,19 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             case PodAction.RunRestoreTool run ->
                 live.map(pod -> add(pod, run.container(), run)).orElseGet(this::refuseOtherPod);
             case PodAction.DiscardSnapshot(_, var restore) -> inHelper(live, _ -> discard(restore));
-            case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
+            case PodAction.LockVolume lock -> inHelper(live, pod -> pod.held.isPresent() ? setLock(lock.isLocked()) : refuse("it is not held"));
+case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);
             case PodAction.RecreatePod _
             when live.filter(pod -> pod.held.isEmpty()).isPresent() -> refuse("it is not held");
             case PodAction.RecreatePod _ -> {
+live.filter(SimulatedPod::hasRunningHelper).ifPresent(_ -> setLock(false));
                 marked.ifPresent(pod -> pod.delete(now));
                 yield DONE;
             }
             case PodAction.ReleasePod _ -> {
+live.filter(pod -> pod.held.isPresent() && pod.hasRunningHelper()).ifPresent(_ -> setLock(false));
                 marked.filter(pod -> pod.held.isPresent()).ifPresent(pod -> pod.delete(now));
                 yield DONE;
             }
@@ -139,7 +147,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         var pod = replica.pod
                 .filter(one -> one.deleted.isEmpty() && add.podUid().stream().allMatch(one.uid::equals))
                 .orElse(null);
-        return pod == null ? refuseOtherPod() : add(pod, add.pod().helper(), add);
+        return pod == null ? refuseOtherPod() : nameNextAttempt(pod, add.pod().helper()).map(name -> add(pod, name, add)).orElse(DONE);
     }
 
     private CallOutcome hold(SimulatedPod pod) {
@@ -147,14 +155,26 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         return DONE;
     }
 
+private CallOutcome setLock(boolean isLocked) {
+        if (isLocked) {
+            replica.host.dataDirEntries.add(HostView.DataDirectory.START_LOCK);
+        } else {
+            replica.host.dataDirEntries.remove(HostView.DataDirectory.START_LOCK);
+        }
+        return DONE;
+    }
+
     private CallOutcome start(SimulatedPod pod, PodAction.StartInPod start) {
-        var earlier = pod.ephemerals.stream()
-                .filter(one -> one.name.startsWith(start.container()))
-                .toList();
-        var name = start.container() + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1));
-        return earlier.stream().allMatch(one -> one.toFacts().hasEnded())
-                ? whenStopped(pod, () -> add(pod, name, start))
-                : DONE;
+        return nameNextAttempt(pod, start.container()).map(name -> whenStopped(pod, () -> {
+            setLock(false);
+            return add(pod, name, start);
+        })).orElse(DONE);
+    }
+
+    /// Empty while an earlier one has not ended.
+    private static Optional<String> nameNextAttempt(SimulatedPod pod, String container) {
+        var earlier = pod.ephemerals.stream().filter(one -> one.name.startsWith(container)).toList();
+        return earlier.stream().allMatch(one -> one.toFacts().hasEnded()) ? Optional.of(container + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1))) : Optional.empty();
     }
 
     private CallOutcome add(SimulatedPod pod, String container, PodAction origin) {

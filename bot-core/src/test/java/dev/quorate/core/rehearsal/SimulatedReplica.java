@@ -31,7 +31,8 @@ final class SimulatedReplica {
     Optional<SimulatedPod> pod = Optional.empty();
     Optional<Instant> nodeLost = Optional.empty();
     Instant podGone = Instant.EPOCH;
-    boolean isClaimDeleted;
+    Instant claimCreated = Instant.EPOCH;
+boolean isClaimDeleted;
 
     private int claims = 1;
     private int pods;

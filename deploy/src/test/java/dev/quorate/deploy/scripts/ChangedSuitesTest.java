@@ -30,7 +30,7 @@ final class ChangedSuitesTest {
             crashes/first  takes    300
             crashes/first  options  -Dfirst
             crashes/first  first    detect/*
-                crashes/first  tests    KillTest
+            crashes/first  tests    KillTest
             crashes/rest   takes    300
             crashes/rest   tests    others
             crashes/hosts  takes    300

@@ -188,7 +188,7 @@ public final class ClusterWithoutQuorum {
     }
 
     /// The id under which the data that is sought was written; zero if the bot has never seen the cluster.
-    private ClusterId expectedClusterId() {
+    ClusterId expectedClusterId() {
         return seen.lineage()
                 .continuity()
                 .openBreak()

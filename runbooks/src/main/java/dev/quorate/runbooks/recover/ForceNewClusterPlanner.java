@@ -1,5 +1,9 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.AsideCopy;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -88,14 +92,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
     private long databaseBytes() {
-        return DiskSpace.databaseIn(chosen.place().facts().memberBytes());
+        return chosen.backup().flatMap(AsideCopy::database).map(DatabaseEnd::bytes).orElseGet(() -> DiskSpace.databaseIn(chosen.place().facts().memberBytes()));
     }
 
     private Plan plan(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
         var steps = new ArrayList<>(stopSteps());
-        chosen.place().asHost().ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
+        chosen.place().asHost().filter(_ -> chosen.backup().isEmpty()).ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
         steps.add(lone.copyDataStep());
         if (isEtcd2()) {
@@ -103,19 +107,15 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             steps.add(HostSteps.backUpV2Data(
                     host, cluster.fileSuffix(), chosen.place().stoppedCheck(), Risk.DISASTER));
         }
-        // Nothing disables a pod. Two that are evicted with their old data would be a second majority.
-        var emptiesFirst = cluster.isStatefulSet();
-        if (emptiesFirst) {
-            otherHosts().forEach(pod -> steps.add(HostSteps.moveDataAside(pod, cluster.fileSuffix(), Risk.DISASTER)));
-            steps.addAll(volumes().holdLostPods());
-        }
-        if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
+        steps.addAll(volumes().holdLostPods());
+if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
             steps.add(lone.commitWalStep());
         }
         steps.addAll(lone.startSteps());
-        steps.addAll(rejoin.steps(joinings, emptiesFirst ? JoinSteps::joinEmpty : JoinSteps::rejoin, hostsToDisable()));
+findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
+        steps.addAll(rejoin.steps(joinings, hostsToDisable()));
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + chosenHost(),
+                "recover cluster " + ask.cluster() + " from " + chosen.backup().map(BotCommand::recover).map(BotCommand::object).orElse(chosenHost().value()),
                 ask,
                 chosen.log().cluster(),
                 knownVersion().describe(),
@@ -123,16 +123,30 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeatsWith(chosen),
                 all.stream().map(Launcher::focus).toList(),
-                remarks(steps),
-                steps);
+                remarks(steps), volumes().secure(steps));
     }
 
     private List<Step> stopSteps() {
         var stops = findSplitRecovery()
                 .map(this::stopSidesSteps)
-                .or(() -> StaleMajority.find(ask, cluster).map(this::stopMajoritySteps))
+                .or(() -> findStaleMajority().map(this::stopMajoritySteps))
                 .orElseGet(this::stopAllSteps);
         return Stream.concat(volumes().addHelpers().stream(), stops.stream()).toList();
+    }
+
+    private Optional<StaleMajority> findStaleMajority() {
+        return chosen.backup().isPresent() ? Optional.empty() : StaleMajority.find(ask, cluster);
+    }
+
+    /// For a moment its data directory is empty, and a boot would start etcd with that.
+    private Optional<EtcdHost> findBackupHostToDisable() {
+        return chosen.place().asHost().filter(host -> chosen.backup().isPresent() && host.unit().startsAtBoot() && !host.launcher().startsOnlyIfEnabled());
+    }
+
+    /// The hosts whose data would keep the start gate shut. People give it up by approving the card.
+    private List<Launcher> displacedHosts() {
+        var displaced = chosen.backup().map(cluster.survey()::listDisplacedBy).orElseGet(() -> cluster.survey().listDisplacedBy(chosenHost()));
+        return otherHosts().stream().filter(place -> displaced.contains(place.address())).toList();
     }
 
     private Optional<SplitBrainRecovery> findSplitRecovery() {
@@ -169,12 +183,15 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private List<Step> stopAllSteps() {
         var steps = new ArrayList<>(stopSteps(otherHosts()));
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
-        steps.addAll(volumes().verifySource(chosen));
+        findBackupHostToDisable().ifPresent(host -> steps.addFirst(HostSteps.disableUnit(host, Risk.DISASTER)));
+        if (chosen.backup().isPresent()) {
+            steps.addAll(BackupRecovery.moveIntoPlace(chosen, cluster.fileSuffix()));
+        } else {
+            steps.addAll(volumes().verifySource(chosen));
+        }
+        displacedHosts().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         // The check compares revisions. What the other side of a break loses is on the card.
-        var rivals = cluster.survivors().stream()
-                .filter(one -> !one.isAcrossBreakFrom(chosen))
-                .map(SurvivingMember::address)
-                .toList();
+        var rivals = cluster.survivors().stream().filter(one -> !one.isAcrossBreakFrom(chosen) && !displacedHosts().contains(one.place())).map(SurvivingMember::address).toList();
         steps.addAll(compareSteps(rivals));
         steps.addAll(spaceSteps());
         return steps;
@@ -270,7 +287,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks remarks(List<Step> steps) {
         var remarks = new Remarks.Builder();
 
-        remarks.add(describeLoss());
+        remarks.add(chosen.backup().isPresent() ? BackupRecovery.describe(chosen, cluster.seen()) : describeLoss());
+        displacedHosts().forEach(place -> remarks.add(Remark.Kind.DATA_RISK, "This plan gives up the data on " + place.address() + ", which may have writes that the recovered cluster will lack. It is moved aside, not deleted."));
         new V2Backups(cluster.seen())
                 .findRestoredOn(chosenHost())
                 .filter(_ ->
@@ -281,7 +299,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                                 + ". The cluster gets its id, " + chosen.log().cluster() + "."));
         remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)
-                .orElseGet(() -> new Remarks(List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
+                .orElseGet(() -> new Remarks(cluster.survivors().isEmpty() ? List.of() : List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
         if (chosen.isLearner(cluster.seen())) {
             remarks.add(chosenHost() + " is a learner, and etcd cannot start a learner alone."
                     + " So I first make it a voter by adding an entry to its write-ahead log.");
@@ -295,13 +313,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         } else {
             remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
         }
-        if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.hasSplitBrain()) {
+        if (!(cluster.seen().health() instanceof ClusterHealth.Clear) && !cluster.hasSplitBrain()) {
             warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
-        remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
+        volumes().warnOfEmptyCluster().ifPresent(remarks::add);
+remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
-        StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
+        findStaleMajority().map(StaleMajority::warning).ifPresent(remarks::add);
 
         partitionWarning()
                 .map(words -> "You declared " + Amounts.list(cluster.unreachedAddresses()) + " lost. " + words
@@ -341,9 +360,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// A lower revision does not mean that the chosen member has all of the other's writes.
     private List<String> warnOfOtherHistories() {
         return cluster.survivors().stream()
-                .filter(one -> !one.equals(chosen) && !one.isEmpty())
-                .filter(one -> one.hasLaterHistory(chosen)
-                        || one.isAcrossBreakFrom(chosen)
+                .filter(one -> !one.equals(chosen) && !one.isEmpty() && !displacedHosts().contains(one.place()))
+                .filter(one -> one.hasLaterHistory(chosen) || one.beginsUnlike(chosen, cluster.seen()) || one.isAcrossBreakFrom(chosen)
                         || one.isUnread()
                         || (chosen.isUnread()
                                 && cluster.seen()
@@ -386,8 +404,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Optional<String> jointStartWarning() {
         var whole =
                 cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
-        return whole > 1
-                        && !cluster.isStatefulSet()
+        return whole > 1 && chosen.backup().isEmpty() && !cluster.isStatefulSet()
                         && !cluster.hasSplitBrain()
                         && cluster.voters().isEmpty()
                         && !cluster.wouldOutvoteNewestData(cluster.survivors())

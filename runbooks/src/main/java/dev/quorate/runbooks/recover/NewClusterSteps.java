@@ -93,7 +93,7 @@ record NewClusterSteps(
         return rejoin.plan(
                 refusals,
                 source.admitsBot() ? otherPods() : List.of(),
-                joinings -> plan.apply(genesis, rejoin.steps(joinings, JoinSteps::rejoin, List.of())));
+                joinings -> plan.apply(genesis, rejoin.steps(joinings, List.of())));
     }
 
     private List<Launcher> otherPods() {

@@ -38,7 +38,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     public RecoverCluster() {
         super(
                 "recover-cluster",
-                "recover cluster from X:MEMBER [lost Y,Z:MEMBERS]",
+                "recover cluster from X:MEMBER [backup DIR:NAME] [lost Y,Z:MEMBERS]",
                 "regain quorum: start the members together, or rebuild them from X");
     }
 
@@ -60,13 +60,14 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Planned planByHealth(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to recover " + ask.cluster() + ".");
         var cluster = new ClusterWithoutQuorum(seen);
-        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain()) {
+        var hasBackups = BackupRecovery.isAskedFor(ask) && !seen.aside().isEmpty();
+        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain() || hasBackups) {
             return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));
         }
         return seen.health() instanceof ClusterHealth.Clear health
                 ? new LeftoverCleanupPlanner(ask, seen)
                         .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
-                        .or(() -> StaleMajority.find(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
+                        .or(() -> StaleMajority.find(ask, cluster).filter(_ -> !BackupRecovery.isAskedFor(ask)).map(_ -> planFor(ask, cluster, refusals)))
                         .orElseGet(() -> refuseWithQuorum(ask, cluster, health, refusals))
                 : refusals.refuseUnclearCluster(seen);
     }
@@ -138,6 +139,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                     "You listed " + host + " as `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
+        if (BackupRecovery.isAskedFor(ask)) {
+            return cluster.usableHosts().stream().filter(place -> place.address().equals(host) && !cluster.hasSplitBrain()).findFirst().map(place -> new BackupRecovery(ask, cluster, refusals, place).plan()).orElseGet(() -> refusals.refuseUnclearCluster(cluster.seen()));
+        }
         var survivors = cluster.survivors();
         var chosen = SurvivingMember.findAt(host, survivors);
         if (chosen.isEmpty()
@@ -199,8 +203,10 @@ public final class RecoverCluster extends BuiltInRunbook {
                     stale.get().othersWithUniqueData(cluster),
                     new ForceNewClusterPlanner(ask, cluster, refusals, chosen));
         }
-        var whole = survivors.stream()
-                .filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
+        if (!cluster.survey().listDisplacedBy(chosen.address()).isEmpty()) {
+            return planForceNewCluster(ask, cluster, refusals, chosen);
+        }
+        var whole = survivors.stream().filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
                 .filter(one -> !BlockingFindings.isRejectedByPeer(one.address(), cluster.seen()))
                 .filter(one -> !BlockingFindings.hasUnusableData(one.address(), cluster.seen()))
                 .toList();
@@ -274,8 +280,8 @@ public final class RecoverCluster extends BuiltInRunbook {
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
     private static Planned planForceNewCluster(
             Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
-        var others = cluster.survivors().stream()
-                .filter(one -> !one.address().equals(chosen.address()))
+        var displaced = cluster.survey().listDisplacedBy(chosen.address());
+        var others = cluster.survivors().stream().filter(one -> !one.address().equals(chosen.address()) && !displaced.contains(one.address()))
                 .filter(one -> one.dataExtent().isPresent())
                 .toList();
         if (chosen.dataExtent().isEmpty() && !others.isEmpty() && !chosen.isUnread()) {

@@ -60,8 +60,8 @@ record RejoinPlanner(
         return new BootstrapSettings(seats, place.memberName(), List.of(cluster.peerUrl(place)));
     }
 
-    /// `toVoter` makes the steps of one join. `disabled` are the hosts that are to start etcd at boot again.
-    List<Step> steps(List<JoinSteps> joinings, Function<JoinSteps, List<Step>> toVoter, List<Launcher> disabled) {
+    /// `disabled` are the hosts that are to start etcd at boot again.
+    List<Step> steps(List<JoinSteps> joinings,  List<Launcher> disabled) {
         // With a password, Bitnami's script restarts etcd, and a learner that starts just then would exit.
         var steps = new ArrayList<>(first.awaitClients());
         var voters = 1;
@@ -73,7 +73,7 @@ record RejoinPlanner(
             steps.addAll(
                     voters == 1 && !version.hasLearners()
                             ? joining.joinAsSecondVoter(log.member())
-                            : toVoter.apply(joining));
+                            : joining.rejoin());
             steps.add(VerifySteps.allRecovered(ask, ++voters));
             steps.addAll(joining.cleanUpSteps());
             enabling.filter(host -> !host.launcher().startsOnlyIfEnabled())

@@ -102,8 +102,7 @@ record SnapshotRestorePlanner(
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
                 cluster.usableHosts().stream().map(Launcher::focus).toList(),
-                remarks(newCluster, genesis),
-                steps);
+                remarks(newCluster, genesis), volumes.secure(steps));
     }
 
     private List<Step> stopSteps(NewClusterSteps newCluster) {

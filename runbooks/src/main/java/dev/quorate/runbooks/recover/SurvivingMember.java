@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.AsideCopy;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -26,7 +28,8 @@ import java.util.function.BiPredicate;
 /// does not count: its member was wiped and restarted under its old id, and has forgotten what it agreed to.
 ///
 /// - `copy`: read from its files, or reported by a member that answers
-record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> copy) {
+/// - `backup`: the directory that has this data, if a plan must first move it into place
+record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> copy, Optional<AsideCopy> backup) {
 
     /// A pod whose volume is unread counts, unless its etcd has found that empty. Its member is then NOBODY, and
     /// `expected` stands for its cluster.
@@ -37,7 +40,7 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
                 .or(() -> mayHaveData
                         ? Optional.of(new HostView.WalIdentity(MemberId.NOBODY, expected))
                         : Optional.empty())
-                .map(log -> new SurvivingMember(place, log, Copy.on(place.address(), seen)))
+                .map(log -> new SurvivingMember(place, log, Copy.on(place.address(), seen), Optional.empty()))
                 .filter(one -> one.walEnd().filter(end -> end.index() == 0).isEmpty());
     }
 
@@ -74,7 +77,7 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
 
     /// The database of a member that does not answer.
     Optional<DatabaseEnd> database() {
-        return place.host().data().flatMap(HostView.DataDirectory::database);
+        return backup.isPresent() ? backup.get().database() : place.host().data().flatMap(HostView.DataDirectory::database);
     }
 
     Optional<DataExtent> dataExtent() {
@@ -112,7 +115,7 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
     boolean canStartAlone(ClusterState seen) {
         var isDamaged =
                 place.host().data().filter(HostView.DataDirectory::damaged).isPresent();
-        return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
+        return backup.isPresent() || (!wasRemoved(seen) && !(isLearner(seen) && isDamaged));
     }
 
     /// A clause that says which data the host has, and whether its etcd is running.
@@ -173,7 +176,12 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     private Optional<DataTimes> dataTimes() {
-        return place.host().data().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
+        return place.host().data().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy() && backup.isEmpty());
+    }
+
+    /// Whether its first keys are not those of the cluster, as after a start with an empty directory.
+    boolean beginsUnlike(SurvivingMember other, ClusterState seen) {
+        return database().filter(own -> own.contradicts(seen.lineage().oldestKeys(), other.database().stream().toList())).isPresent();
     }
 
     boolean isAcrossBreakFrom(SurvivingMember other) {

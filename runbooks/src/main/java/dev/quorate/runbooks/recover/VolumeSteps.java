@@ -1,5 +1,10 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Amounts;
+
+import java.util.ArrayList;
+import dev.quorate.core.plan.PodAction;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -102,6 +107,19 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         return lostPods().map(PodLauncher::holdAsLost).toList();
     }
 
+    /// Adds what makes a rebuild safe from a pod that is replaced, or a node that reboots, between any two steps.
+    List<Step> secure(List<Step> steps) {
+        var all = new ArrayList<Step>();
+        for (var step : steps) {
+            var pod = pods().filter(one -> step.effects().host().equals(Optional.of(one.address()))).findFirst();
+            all.add(pod.map(one -> one.withVolumeAccessForUndo(step)).orElse(step));
+            if (pod.isPresent() && step.action() instanceof PodAction.HoldPod) {
+                all.add(pod.get().withVolumeAccessForUndo(pod.get().lockVolume()));
+            }
+        }
+        return all;
+    }
+
     /// For a recovery from a pod that is unread.
     Remark describeSource(SurvivingMember chosen) {
         var unread = "I read the volume of " + chosen.address() + " only after the approval. ";
@@ -115,11 +133,19 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
                         + "or if another pod that is down has newer data.");
     }
 
+    /// Pods with new claims count as empty, but a majority of them may have served between two observations.
+    Optional<Remark> warnOfEmptyCluster() {
+        var empty = pods().filter(one -> one.pod().isEmptyByClaim() && one.pod().hasRun()).map(Launcher::address).toList();
+        return 2 * empty.size() > cluster.voterCount() ? Optional.of(Remark.of(Remark.Kind.DATA_RISK, Amounts.list(empty) + " may have served clients as an empty cluster. That data is neither used nor deleted.")) : Optional.empty();
+    }
+
     Remarks remarks() {
         var remarks = new Remarks.Builder();
         pods().limit(1).map(Launcher::remarks).forEach(remarks::addAll);
-        lostPods()
-                .forEach(pod -> remarks.add(
+        if (cluster.isStatefulSet()) {
+            remarks.add(Remark.Kind.DETAIL, "A file named `proxy` in each data directory keeps etcd from starting, even in a new pod. It stays until a plan starts etcd there.");
+        }
+        lostPods().forEach(pod -> remarks.add(
                         Remark.Kind.AFTERWARDS,
                         pod.address() + " stays held until its pod is deleted. To make it a member again, ask "
                                 + BotCommand.replace(pod.address()) + "."));

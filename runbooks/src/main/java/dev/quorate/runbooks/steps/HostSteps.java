@@ -167,11 +167,16 @@ public final class HostSteps {
 
     /// Gives the data directory of a stopped etcd to its user, as is needed after a copy or a restore by root.
     public static List<Step> changeOwnerIfWrong(EtcdHost place, Risk risk) {
-        if (place.wrongDataOwners().isEmpty()) {
-            return List.of();
-        }
+        return place.wrongDataOwners().isEmpty() ? List.of() : changeOwner(place, risk);
+    }
+
+    /// Like `changeOwnerIfWrong`, for files that are not in place yet. An etcd that runs as root needs no such step.
+    public static List<Step> changeOwner(EtcdHost place, Risk risk) {
         var at = place.address();
         var user = place.unit().user();
+        if (user.isEmpty() || user.equals("root")) {
+            return List.of();
+        }
         return List.of(new Step(
                 "Change the owner of " + place.dataDirectory() + " on " + at + " to " + user,
                 risk,

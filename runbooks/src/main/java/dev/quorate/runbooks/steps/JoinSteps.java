@@ -59,8 +59,7 @@ public record JoinSteps(
         return Stream.concat(Stream.of(setAside), joinEmpty().stream()).toList();
     }
 
-    /// Like `joinAsVoter`, for a host whose data is set aside already.
-    public List<Step> joinEmpty() {
+    private List<Step> joinEmpty() {
         var steps = new ArrayList<>(start.makeStartable());
         if (joinsAsLearner()) {
             steps.add(addMemberStep());

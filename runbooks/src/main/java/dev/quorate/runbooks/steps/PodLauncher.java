@@ -163,6 +163,31 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         return stopForRebuild(before);
     }
 
+    /// Keeps etcd from starting in a pod that takes the place of the held one, with old data or with none. A pod
+    /// that was down keeps the lock for as long as its hold.
+    public Step lockVolume() {
+        var unlock = new Undo.By("lift the start lock on the volume of " + pod.name(), List.of(new PodAction.LockVolume(target(), pod.dataDirectory(), false)), new PodCheck.VolumeLocked(target(), false));
+        var lock = new PodAction.LockVolume(target(), pod.dataDirectory(), true);
+        return forRebuild(newStep("Lock the start of etcd on " + address(), stoppedCheck(), lock, new PodCheck.VolumeLocked(target(), true), 30)).withUndo(pod.host().isUp() ? unlock : new Undo.NotNeeded());
+    }
+
+    /// Lets the undo of this step work after a reboot of the node, and in a new pod on the same volume. Neither has a
+    /// running helper, and a new pod is not held.
+    public Step withVolumeAccessForUndo(Step step) {
+        if (!(step.undo() instanceof Undo.By(var words, var actions, var undone))) {
+            return step;
+        }
+        var all = new ArrayList<>(actions);
+        var first = actions.getFirst();
+        if (first.replacesData() || first instanceof PodAction.LockVolume) {
+            all.addFirst(new PodAction.HoldPod(target(), Optional.empty()));
+        } else if (!(first instanceof PodAction.DiscardSnapshot || (first instanceof PodAction.ReleasePod && !pod.host().isUp()))) {
+            return step;
+        }
+        all.addFirst(new PodAction.AddShellContainer(target(), Optional.empty(), pod.facts().repair().helperImage().orElseThrow()));
+        return step.withUndo(new Undo.By(words, all, undone));
+    }
+
     public Step holdAsLost() {
         var title = "Hold the lost pod " + pod.name();
         var hold = new PodAction.HoldLostPod(target(), uid());

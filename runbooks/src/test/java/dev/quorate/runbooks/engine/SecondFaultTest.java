@@ -129,7 +129,7 @@ class SecondFaultTest {
         staleBesideEmpty();
 
         assertThat(orders("resume", RunState.NEEDS_PERSON))
-                .contains("I did not start etcd on 10.0.1.1", "`recover cluster from 10.0.1.3`");
+                .contains("I did not start etcd on 10.0.1.1", "`abort ");
         assertThat(orders("retry", RunState.NEEDS_PERSON)).contains("I did not start etcd on 10.0.1.1");
         assertThat(machines.served()).isEmpty();
     }

@@ -14,7 +14,8 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
     private static final Pattern LONE_START =
             Pattern.compile("Writes that never reached (etcd-\\d|\\S+)\\S* will be lost");
-    private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
+    private static final Pattern BACKUP = Pattern.compile("goes on from the backup \\S*/(\\S+) on (etcd-\\d|[\\d.]+)");
+private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
     private static final Pattern GIVEN_UP = Pattern.compile(
             "only cut off by the network.* discards|That data is neither used nor deleted|This plan gives up the data"
                     + " on");
@@ -32,12 +33,17 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
         if (says(RESTORE)) {
             return lost.minus(inEverySnapshot);
         }
-        return findSurvivor().map(host -> lost.minus(keptByRecovery(host))).orElse(Writes.NONE);
+        var backup = remarks.stream().flatMap(remark -> BACKUP.matcher(remark).results()).findFirst();
+        if (backup.isPresent()) {
+            var host = backup.get().group(2);
+            return lost.minus(keptByRecovery(host, host + " " + backup.get().group(1)));
+        }
+        return findSurvivor().map(host -> lost.minus(keptByRecovery(host, host + LIVE))).orElse(Writes.NONE);
     }
 
     /// Whether it is a restore or a recovery.
     boolean choosesData() {
-        return says(RESTORE) || says(LONE_START);
+        return says(RESTORE) || says(LONE_START) || says(BACKUP);
     }
 
     /// A run may read volumes, and halt, while the cluster that it was to replace goes on.
@@ -74,17 +80,13 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
                 .findFirst();
     }
 
-    /// Every recovery warns of writes that never reached its survivor. That does not cover what another member holds,
+/// Every recovery warns of writes that never reached its source. That does not cover what another member holds,
     /// unless the card also says that this member's data is given up.
-    private Writes keptByRecovery(String survivor) {
-        return atApproval.disks().entrySet().stream()
-                .filter(disk -> disk.getKey().endsWith(LIVE))
-                .filter(disk -> {
-                    var host = disk.getKey().replace(LIVE, "");
-                    return host.equals(survivor) || !givesUp(host);
-                })
-                .map(Map.Entry::getValue)
-                .reduce(Writes.NONE, Writes::plus);
+    private Writes keptByRecovery(String survivor, String source) {
+        return atApproval.disks().entrySet().stream().filter(disk -> {
+            var host = disk.getKey().replace(LIVE, "");
+            return disk.getKey().equals(source) || (disk.getKey().endsWith(LIVE) && !host.equals(survivor) && !givesUp(host));
+        }).map(Map.Entry::getValue).reduce(Writes.NONE, Writes::plus);
     }
 
     private boolean givesUp(String host) {

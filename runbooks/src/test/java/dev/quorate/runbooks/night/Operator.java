@@ -214,10 +214,11 @@ public final class Operator {
                 .orElse(List.of());
     }
 
-    /// The next step is the last paragraph. Only the cure of a note stands before the recent events.
+    /// The next step is the last paragraph, after the holds of empty pods in the first. Only the cure of a note stands before the recent events.
     static String findNextStep(String answer) {
         var text = CLOSING_EVENTS.matcher(answer).replaceFirst("");
-        return text.substring(text.lastIndexOf("\n\n") + 1);
+        var last = text.substring(text.lastIndexOf("\n\n") + 1);
+        return last.contains("the commands at the top") ? text.substring(0, text.indexOf("\n\n")) + last : last;
     }
 
     static boolean isOrder(String command) {

@@ -273,7 +273,7 @@ class RecoverTroubleTest {
                     .contains(
                             "10.0.1.2 has newer data than 10.0.1.1: revision 99 (",
                             "I aborted the run myself: ",
-                            "ask `recover cluster from 10.0.1.2`.");
+                            "`recover cluster from 10.0.1.2`");
             assertThat(bot.kinds())
                     .startsWith("Fence Fence Fence Fence Fence Unmask")
                     .doesNotContain("CopyData");

@@ -24,12 +24,14 @@ renames=
 for name in ${QUORATE_WAL:+log} member proxy ${QUORATE_IN_POD:+member_id ../member_removal.log}; do
   ends $name
   there "$from" || continue
+  # The start lock of a pod stays in place.
+  [ "$name" != proxy ] || [ -z "${QUORATE_IN_POD:-}" ] || [ -d "$from" ] || continue
   there "$to" && no "both $from and $to exist; inspect them, then move one of them elsewhere"
   [ "$(stat -L -c %d -- "${from%/*}/")" = "$(stat -c %d -- "$from")" ] || no "$from is on another file system than ${from%/*}"
   renames="$renames $name"
 done
 [ -n "$renames" ] || {
-  [ "$way" = aside ] || there "$directory/member" || there "$directory/proxy" ||
+  [ "$way" = aside ] || there "$directory/member" || [ -d "$directory/proxy" ] ||
     no "$directory holds neither member.$suffix nor proxy.$suffix"
   echo "$directory: nothing is left to rename"
   exit 0

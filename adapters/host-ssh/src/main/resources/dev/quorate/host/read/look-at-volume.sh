@@ -28,7 +28,8 @@ if [ -d "$1" ]; then
   say mode "$(stat -L -c "%a %u $birth %Y %b" -- "$1" "$1"/member "$1"/member/*/* ${QUORATE_WAL:+"$wal"/*} 2>/dev/null)"
   count=0
   for file in "$1"/* "$1"/.[!.]*; do
-    if [ -e "$file" ] || [ -L "$file" ]; then say entry "${file##*/}"; count=$((count + 1)); fi
+    if [ "$file" = "$1/proxy" ] && [ -f "$file" ]; then say entry "(start lock)"
+    elif [ -e "$file" ] || [ -L "$file" ]; then say entry "${file##*/}"; count=$((count + 1)); fi
     [ $count -lt 500 ] || break
   done
 fi

@@ -1,5 +1,9 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.detect.survey.RebuildCommands;
+import java.util.ArrayList;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
@@ -33,6 +37,21 @@ public final class DataMove {
                 .map(focus -> focus.moveAside(findFreeLabel(label, host, seen)))
                 .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
                 .orElse(List.of());
+    }
+
+    /// Advises to put a backup in the place of its host's data, where no plan can, and then to recover from it.
+    public static List<Cure> adviseBackupByHand(AsideCopy backup, ClusterState seen) {
+        var host = backup.host();
+        var lines = new ArrayList<String>();
+        findFocus(host, seen).ifPresent(focus -> {
+            if (seen.data(host).orElseThrow().hasMember()) {
+                lines.add(focus.moveAside(findFreeLabel(labelOfReplaced(host, seen), host, seen)));
+            }
+            lines.add(focus.moveBackCommand(backup.suffix()));
+        });
+        var cures = new ArrayList<>(new StopAdvice(host, seen).before("", "move the backup into place, but do not start etcd. This deletes nothing.", lines));
+        cures.add(new Cure.Command("Then rebuild the cluster from that data. Writes that are not in it will be lost.", new RebuildCommands(seen).recover(host)));
+        return cures;
     }
 
     /// `mv -n` would do nothing if an earlier move has taken the name.

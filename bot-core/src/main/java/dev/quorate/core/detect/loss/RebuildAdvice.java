@@ -1,5 +1,9 @@
 package dev.quorate.core.detect.loss;
 
+import java.util.stream.Collectors;
+
+import dev.quorate.core.detect.pod.EmptyPodHolds;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.BotCommand;
@@ -84,11 +88,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         }
         return switch (rebuild.source().location()) {
             case Location.OnMember member ->
-                join(
-                        adviseMoves(rebuild.obstacles()),
-                        List.of(RebuildCommands.offer(
-                                describeRecovery(member.host(), rebuild.source()),
-                                commands().recover(member.host()))));
+                List.of(RebuildCommands.offer(describeDisplaced(rebuild.obstacles()) + describeRecovery(member.host(), rebuild.source()), commands().recover(member.host())));
             case Location.Backup(var aside) ->
                 adviseBackup(aside, rebuild.source().history());
             case Location.Restore(var reach) ->
@@ -181,7 +181,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 (isAcrossLoss ? "" : "The members have different histories, and none has all writes of the others. ")
                         + "Do you want to keep the data of " + kept + "?",
                 adviseRebuild(first),
-                join(adviseMoves(second.obstacles()), List.of(recovery))));
+                List.of(recovery)));
     }
 
     private List<Cure> askAboutBackup(Candidate backup, WayOut otherwise) {
@@ -207,53 +207,34 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     }
 
     private List<Cure> adviseMove(Candidate obstacle) {
+        var label = obstacle.history() == History.SECOND_CLUSTER ? "second" : obstacle.isObstacle() ? "damaged" : "older";
+        return DataMove.advise(describeObstacle(obstacle), obstacle.host().orElseThrow(), seen(), label);
+    }
+
+    /// Returns whole sentences with a space after each.
+    private String describeDisplaced(List<Candidate> obstacles) {
+        var unusable = obstacles.stream().filter(Candidate::isObstacle).map(one -> describeObstacle(one) + " ").collect(Collectors.joining());
+        return unusable.isEmpty() ? "" : unusable + "The recovery keeps that data as a backup. ";
+    }
+
+    private static String describeObstacle(Candidate obstacle) {
         var host = obstacle.host().orElseThrow();
         if (obstacle.history() == History.SECOND_CLUSTER) {
-            var why = "etcd on " + host + " started a new cluster from an empty data directory. Its revision is higher,"
-                    + " but it lacks the original data.";
-            return DataMove.advise(why, host, seen(), "second");
+            return "etcd on " + host + " started a new cluster from an empty data directory. Its revision is higher, but it lacks the original data.";
         }
-        if (obstacle.isObstacle()) {
-            var why = "The damaged data on " + host + " may be newer, but etcd cannot start from it.";
-            return DataMove.advise(why, host, seen(), "damaged");
-        }
-        if (isServing()) {
-            return DataMove.advise("I can restore newer data than " + host + " has.", host, seen(), "older");
-        }
-        return obstacle.history() == History.BEFORE_LOSS
-                ? DataMove.advise("", host, seen(), "before-loss")
-                : DataMove.advise(
-                        host + " has writes that the recovery will lack, and itself lacks others.",
-                        host,
-                        seen(),
-                        "diverged");
+        return obstacle.isObstacle() ? "The damaged data on " + host + " may be newer, but etcd cannot start from it." : "I can restore newer data than " + host + " has.";
     }
 
     private List<Cure> adviseBackup(AsideCopy aside, History history) {
         var host = aside.host();
-        var focus = DataMove.findFocus(host, seen()).orElseThrow();
-        var lines = new ArrayList<String>();
-        if (seen().data(host).orElseThrow().hasMember()) {
-            lines.add(focus.moveAside(DataMove.findFreeLabel(DataMove.labelOfReplaced(host, seen()), host, seen())));
-        }
-        lines.add(focus.moveBackCommand(aside.suffix()));
-        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
-                + (history == History.BEFORE_LOSS
-                        ? ", which has more of the lost data than any member or snapshot."
-                        : ", which is newer than any member or snapshot.");
-        var cures = new ArrayList<>(new StopAdvice(host, seen())
-                .before(why, "move the backup into place, but do not start etcd. This deletes nothing.", lines));
+        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision() + (history == History.BEFORE_LOSS ? ", which has more of the lost data than any member or snapshot." : ", which is newer than any member or snapshot.");
         if (seen().isRetired(host)) {
-            cures.add(new Cure.ByHand(host + " is not a member, so I would ignore its data. Add it to the cluster's"
-                    + " `endpoints` in my configuration, and run `systemctl reload quorate` on my host."));
+            return join(List.of(new Cure.ByHand(why + " " + host + " is not a member, so I would ignore its data. Add it to the cluster's `endpoints` in my configuration, and run `systemctl reload quorate` on my host.")), DataMove.adviseBackupByHand(aside, seen()));
         }
-        cures.add(new Cure.Command(
-                "Then rebuild the cluster from that data. Writes that are not in it will be lost.",
-                commands().recover(host)));
-        return cures;
+        return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it. Writes that are not in it will be lost.", commands().recover(aside)));
     }
 
-    /// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
+/// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
     private List<Cure> adviseSalvage(long restored) {
         for (var member : survey.members()) {
             var host = member.host().orElseThrow();
@@ -276,8 +257,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     private List<Cure> adviseUnread(Address pod) {
         var holds = survey.unreadVolumes().stream()
                 .flatMap(host -> ObservedPod.at(host, seen()).flatMap(ObservedPod::holdAgainstLeader).stream());
-        var words = isServing()
-                ? "I have not read the volume of " + pod + ", which may still have the lost writes."
+        var words = isServing() && new EmptyPodHolds(seen()).advise().isEmpty() ? "I have not read the volume of " + pod + ", which may still have the lost writes."
                         + " A recovery reads it first, and stops the cluster only if it has them."
                 : "Rebuild the cluster from " + pod + ", whose volume may still have the data. The recovery"
                         + " reads all volumes first, and halts if another has more.";

@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.loss;
 
+import dev.quorate.core.detect.pod.EmptyPodHolds;
+
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -150,7 +152,7 @@ public final class SplitClusterDetector implements Detector {
         if (serving.size() == 1) {
             return finding.meaning("Only " + serving.getFirst().joinHosts()
                             + " can accept writes. The other hosts may still have data that the cluster lacks.")
-                    .curedBy(adviseStop(idle, seen));
+                    .curedBy(isInPods(idle, seen) ? adviseOnPods(split, seen) : adviseStop(idle, seen));
         }
         var lineage = seen.lineage();
         var outdated = idle.stream()
@@ -168,6 +170,20 @@ public final class SplitClusterDetector implements Detector {
                         + " and etcd cannot merge them. If an endpoint belongs to another cluster, just correct my"
                         + " configuration.")
                 .curedBy(askWhichToKeep(split, seen));
+    }
+
+    private static boolean isInPods(List<EndpointView.Answered> side, ClusterState seen) {
+        return side.stream().anyMatch(view -> seen.pod(view.endpoint().address()).isPresent());
+    }
+
+    /// A stop would show nothing of a pod's data. Only a recovery reads the volumes.
+    private static List<Cure> adviseOnPods(SplitBrain split, ClusterState seen) {
+        var idle = split.sidesWorthKeeping().stream().filter(side -> !side.isServing()).toList();
+        if (idle.size() != 1 || new EmptyPodHolds(seen).advise().isEmpty()) {
+            return List.of(askWhichToKeep(split, seen));
+        }
+        var source = idle.getFirst().source();
+        return List.of(RebuildCommands.offer("Rebuild the cluster from " + source + ", which has kept its data.", new RebuildCommands(seen).recover(source)));
     }
 
     static List<Clue> describeSides(SplitBrain split, ClusterState seen) {

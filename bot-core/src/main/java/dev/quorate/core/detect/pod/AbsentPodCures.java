@@ -69,8 +69,7 @@ public record AbsentPodCures(ClusterState seen) {
                 .filter(pod -> pod.facts().liveUid().isPresent()
                         && !pod.isHeld()
                         && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
-                .map(pod -> new PodRepairs(pod)
-                        .hold("Hold " + pod.name() + " down first"
+                .map(pod -> pod.hold("Hold " + pod.name() + " down first"
                                 + (pod.host().isUp() ? ", though clients use it" : "")
                                 + ". It lacks writes, and could overrule a pod that has them:"));
         return Stream.concat(holds, cures.stream()).toList();

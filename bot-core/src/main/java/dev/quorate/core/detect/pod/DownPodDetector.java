@@ -76,7 +76,7 @@ public final class DownPodDetector implements Detector {
                 && pod.host().quorum().isEmpty()
                 && pod.seen().endpoints().size() > 1;
         var cured = mustStayDown
-                ? finding.curedBy(new PodRepairs(pod).hold("Hold " + pod.name() + " down, with its data:"))
+                ? finding.curedBy(pod.hold("Hold " + pod.name() + " down, with its data:"))
                 : finding;
         if (isRolloutStuck(finding) && pod.host().quorum().isEmpty()) {
             cured = finding.withCures(new AbsentPodCures(pod.seen()).afterHolds(finding.cures()));

@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.finding.Layer;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
@@ -224,16 +226,47 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                                         && since.isAfter(created.plus(RECENT))));
     }
 
-    /// Whether its etcd is down, and has shown that it found no data.
+    /// Whether its etcd is down, and its log or its new claim shows that it has no data.
     public boolean isReportedEmpty() {
-        return !host.isUp()
-                && DownPodDetector.findCause(this)
-                        .filter(ObservedPod::saysEmpty)
-                        .isPresent();
+        return !host.isUp() && (isEmptyByClaim() || DownPodDetector.findCause(this).filter(ObservedPod::saysEmpty).isPresent());
+    }
+
+    /// Whether its etcd has found its data empty, damaged, or that of no member.
+    public boolean hasDataFault() {
+        return DownPodDetector.findCause(this).filter(finding -> finding.layer() == Layer.DATA).isPresent();
     }
 
     private static boolean saysEmpty(Finding cause) {
         return List.of(WipedDataCause.DATA_WIPED, EmptyStartCause.VOTES_EMPTY).contains(cause.code());
+    }
+
+    /// Whether its claim was made after the cluster last served its data. A bot that has never seen the cluster
+    /// compares the claims with each other.
+    boolean hasNewClaim() {
+        var created = facts.claim().flatMap(PodFacts.Claim::created).orElse(null);
+        if (created == null) {
+            return false;
+        }
+        var lastSeen = seen().lineage().continuity().openBreak().map(HistoryBreak::lost).or(seen()::before);
+        if (lastSeen.isPresent()) {
+            return created.isAfter(lastSeen.get().at());
+        }
+        return isRecent(created) && all(seen()).flatMap(other -> other.facts.storageCreated().stream()).anyMatch(other -> other.plus(RECENT).isBefore(created));
+    }
+
+    /// Beside a quorum, a chart's script may be filling the new volume. And an empty cluster may have written to it.
+    public boolean isEmptyByClaim() {
+        return hasNewClaim() && host.quorum().isEmpty() && !hasServedSinceLoss() && Copy.on(host.address(), seen()).filter(copy -> !copy.isEmpty()).isEmpty();
+    }
+
+    /// Whether its claim is deleted and its pod is going or gone, so that the next pod gets a new claim.
+    boolean isLosingClaim() {
+        return facts.liveUid().isEmpty() && !isNodeLost() && facts.claim().filter(claim -> claim.isDeleted() || claim.phase().equals("Missing")).isPresent();
+    }
+
+    /// Keeps etcd stopped in this pod, with its data. `words` end with a colon.
+    public Cure hold(String words) {
+        return kubectl(words, KubectlScript.hold(this));
     }
 
     /// Whether a plan or the printed commands have stopped etcd's container.
@@ -389,8 +422,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                         || leavesAtStop()
                         || new PreStopHook(this).findDoubt().isPresent()
                 ? Optional.empty()
-                : Optional.of(new PodRepairs(this)
-                        .hold("Hold " + name()
+                : Optional.of(hold("Hold " + name()
                                 + " down now, before the leader overwrites its data. It serves no client:"));
     }
 

@@ -1,5 +1,10 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.HostView;
+
+import dev.quorate.core.finding.Clue;
+
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Member;
@@ -30,6 +35,9 @@ final class PodDataCause implements PodCause {
             "A plan or the printed commands are still running, or did not run to their end.",
             "Do what `diagnose` says now.");
 
+    /// What etcd says to the file `proxy`: beside `member`, and without it.
+    private static final LogPattern START_LOCK_LINE = LogPattern.from("etcd v3.6.17 server/etcdmain/etcd.go", "[Bb]oth member and proxy directories exist", "v2 http proxy has already been deprecated").orFrom("etcd v3.4.23 etcdmain/etcd.go", "proxy/\\.touch: not a directory");
+
     @Override
     public List<Code> codes() {
         return List.of(REPAIR_UNFINISHED, EmptyStartCause.VOTES_EMPTY);
@@ -40,8 +48,11 @@ final class PodDataCause implements PodCause {
         if (pod.isHalfReplaced()) {
             return Optional.of(detectUnfinished(pod));
         }
-        return detectDataFault(pod)
-                .or(() -> Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnfinished));
+        return detectDataFault(pod).or(() -> pod.isHeld() || isStartLocked(pod) ? Optional.of(detectUnfinished(pod)) : Optional.empty());
+}
+
+private static boolean isStartLocked(ObservedPod pod) {
+return pod.host().data().map(HostView.DataDirectory::isStartLocked).orElseGet(() -> pod.host().lastStart().find(START_LOCK_LINE).isPresent());
     }
 
     /// The log of a held pod is older than whatever a plan has put on its volume since.
@@ -63,7 +74,15 @@ final class PodDataCause implements PodCause {
     }
 
     private static Optional<Finding> detectInLog(ObservedPod pod) {
-        return detectRemoved(pod).or(() -> detectEmpty(pod)).or(() -> EmptyStartCause.detect(pod));
+        return detectRemoved(pod).or(() -> detectEmpty(pod)).or(() -> EmptyStartCause.detect(pod)).or(() -> detectNewClaim(pod));
+    }
+
+    private static Optional<Finding> detectNewClaim(ObservedPod pod) {
+        if (!pod.isEmptyByClaim()) {
+            return Optional.empty();
+        }
+        var claim = pod.facts().claim().orElseThrow();
+        return Optional.of(new DataLossCures(pod.host()).addCures(pod.toFinding(WipedDataCause.DATA_WIPED, pod.name() + " has a new, empty volume.").shownBy(Clue.read(claim.created().orElseThrow(), "The claim " + claim.name() + " was created."))));
     }
 
     private static Optional<Finding> detectEmpty(ObservedPod pod) {
@@ -132,10 +151,10 @@ final class PodDataCause implements PodCause {
     /// A pod that is still a voter was held before anything else was changed, or only to stop it.
     private static Finding detectUnfinished(ObservedPod pod) {
         var finding = pod.toFinding(
-                        REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
+                        REPAIR_UNFINISHED, "etcd is " + (pod.isHeld() ? "held down" : "locked") + " in " + pod.name() + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
-        if (pod.isLeftOutOfLoss() || (host.quorum().isEmpty() && isBeingRebuilt(pod))) {
+        if (pod.isLeftOutOfLoss() || (host.quorum().isEmpty() && (isBeingRebuilt(pod) || isStartLocked(pod)))) {
             return finding.meaning(finding.meaning()
                     + " Delete no held pod, because pods that lack data could overrule one that has it.");
         }

@@ -203,7 +203,7 @@ public record PodObstacles(ObservedPod pod) {
         }
         // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
         var isThere =
-                pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || PodRepairs.hasLostData(pod));
+                pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || pod.hasDataFault());
         return isThere
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
@@ -276,7 +276,7 @@ public record PodObstacles(ObservedPod pod) {
     private Stream<ObservedPod> findPodsToRepair() {
         return ObservedPod.all(pod.seen())
                 .filter(other -> !other.host().isUp())
-                .filter(other -> other.name().equals(pod.name()) || (!other.isHeld() && PodRepairs.hasLostData(other)));
+                .filter(other -> other.name().equals(pod.name()) || (!other.isHeld() && other.hasDataFault()));
     }
 
     /// A pod that is given up with its volume may come back from any template.
@@ -355,7 +355,7 @@ public record PodObstacles(ObservedPod pod) {
             return Optional.empty();
         }
         var holds = others.stream()
-                .map(other -> new PodRepairs(other).hold("Hold " + other.name() + " down first. It serves no client:"));
+                .map(other -> other.hold("Hold " + other.name() + " down first. It serves no client:"));
         return Optional.of(new Obstacle(
                 RefusalCode.DATA_AT_RISK,
                 "On a new volume, " + pod.name() + " could found a second cluster with "

@@ -25,7 +25,7 @@ public record PodRepairs(ObservedPod pod) {
     public Remedy holdBeforeReplacing() {
         return findObjectionToStop()
                 .map(PodRepairs::toRemedy)
-                .orElseGet(() -> Remedy.of(List.of(hold("Stop its etcd first. This keeps its data:")))
+                .orElseGet(() -> Remedy.of(List.of(pod.hold("Stop its etcd first. This keeps its data:")))
                         .thenAskAgain());
     }
 
@@ -67,7 +67,7 @@ public record PodRepairs(ObservedPod pod) {
         if (host.quorum().isEmpty()) {
             return Remedy.diagnose().withCaution(NO_QUORUM);
         }
-        if (!host.isUp() && (pod.isHalfReplaced() || hasLostData(pod))) {
+        if (!host.isUp() && (pod.isHalfReplaced() || pod.hasDataFault())) {
             return Remedy.diagnose(host.address()).withCaution("A restart does not bring back its data.");
         }
         var release = heedUnknownHook(pod.release());
@@ -83,11 +83,11 @@ public record PodRepairs(ObservedPod pod) {
 
     public Remedy stop() {
         var host = pod.host();
-        var hold = heedUnknownHook(hold("This keeps etcd down, and keeps its data:"));
+        var hold = heedUnknownHook(pod.hold("This keeps etcd down, and keeps its data:"));
         if (pod.isHeld()) {
             return Remedy.diagnose(host.address()).withCaution(pod.name() + " is already held.");
         }
-        if (!host.isUp() && hasLostData(pod)) {
+        if (!host.isUp() && pod.hasDataFault()) {
             return hold;
         }
         if (host.quorum().isEmpty()) {
@@ -137,9 +137,6 @@ public record PodRepairs(ObservedPod pod) {
                                 + " make it a member again."))));
     }
 
-    Cure hold(String words) {
-        return pod.kubectl(words, KubectlScript.hold(pod));
-    }
 
     /// Removes the member, and gives the pod a new volume. Empty unless all others are up, because two pods without
     /// data could found an empty cluster.
@@ -216,9 +213,4 @@ public record PodRepairs(ObservedPod pod) {
         return Remedy.of(loss.cures()).withCaution(loss.summary());
     }
 
-    static boolean hasLostData(ObservedPod other) {
-        return DownPodDetector.findCause(other)
-                .filter(finding -> finding.layer() == Layer.DATA)
-                .isPresent();
-    }
 }

@@ -79,8 +79,7 @@ final class RolloutCause implements PodCause {
                 .<Cure>map(other -> new Cure.Choice(
                         "I cannot read the volume of " + other.name() + ". Does it still have its data?",
                         List.of(start),
-                        List.of(new PodRepairs(other)
-                                .hold("Hold " + other.name()
+                        List.of(other.hold("Hold " + other.name()
                                         + " down first. Without its data, it could help elect"
                                         + " a leader that lacks writes:"))))
                 .orElseGet(() -> askAboutLostNode(stuck, start));

@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.survey;
 
+import dev.quorate.core.cluster.AsideCopy;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
@@ -38,6 +40,10 @@ public record RebuildCommands(ClusterState seen) {
 
     public BotCommand recover(Address survivor) {
         return withLostHosts(BotCommand.recover(survivor));
+    }
+
+    public BotCommand recover(AsideCopy backup) {
+        return withLostHosts(BotCommand.recover(backup));
     }
 
     public BotCommand restore(RestoreReach reach) {

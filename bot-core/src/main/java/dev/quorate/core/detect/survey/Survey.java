@@ -1,5 +1,9 @@
 package dev.quorate.core.detect.survey;
 
+import dev.quorate.core.detect.pod.ObservedPod;
+import java.util.function.Predicate;
+import dev.quorate.core.cluster.AsideCopy;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -164,7 +168,7 @@ public final class Survey {
                                 one.isFit() && one.copy().orElseThrow().extent().revision() > 1)
                         .findFirst();
         if (backup.isPresent()) {
-            return new WayOut.Rebuild(backup.get(), List.of());
+            return new WayOut.Rebuild(backup.get(), listObstacles(backup.get(), members));
         }
         return restore.map(this::restoreOrChoose)
                 .or(() -> member.map(this::recoverOrChoose))
@@ -266,6 +270,35 @@ public final class Survey {
                 .toList();
     }
 
+    /// The hosts whose data a recovery from this member sets aside first. There are none unless the way out offers
+    /// that recovery, so no request can pass over newer data by itself.
+    public List<Address> listDisplacedBy(Address source) {
+        return listDisplacedBy(one -> one instanceof Location.OnMember member && member.host().equals(source));
+    }
+
+    public List<Address> listDisplacedBy(AsideCopy source) {
+        return listDisplacedBy(new Location.Backup(source)::equals);
+    }
+
+    private List<Address> listDisplacedBy(Predicate<Location> isSource) {
+        return serving.isPresent() ? List.of() : listRebuilds(wayOut()).filter(rebuild -> isSource.test(rebuild.source().location())).flatMap(rebuild -> rebuild.obstacles().stream()).map(one -> one.host().orElseThrow()).toList();
+    }
+
+    private Stream<WayOut.Rebuild> listRebuilds(WayOut way) {
+        return switch (way) {
+            case WayOut.Rebuild rebuild -> Stream.of(rebuild);
+            case WayOut.Choose(var first, var second) -> Stream.of(first, second);
+            case WayOut.LookInFolders(_, var otherwise) -> listRebuilds(otherwise);
+            case WayOut.AskAboutBackup(var backup, var otherwise) -> Stream.concat(Stream.of(new WayOut.Rebuild(backup, listObstacles(backup, members))), listRebuilds(otherwise));
+            case WayOut.KeepServing _, WayOut.ReadVolume _, WayOut.StopToRead _, WayOut.RestoreAgain _, WayOut.NothingLeft _ -> Stream.empty();
+        };
+    }
+
+    /// A host with usable data that is ahead of this backup, unless the way out prefers the backup to it.
+    public Optional<Address> findMemberInTheWayOf(Candidate backup) {
+        return listRebuilds(wayOut()).anyMatch(rebuild -> rebuild.source().equals(backup)) ? Optional.empty() : members.stream().filter(one -> one.isFit() && isAhead(one, backup)).flatMap(one -> one.host().stream()).findFirst();
+    }
+
     /// The host for somebody who wants a recovery, whatever else may be better.
     public Optional<Address> findHostToRecover() {
         return wayOut() instanceof WayOut.ReadVolume(var pod)
@@ -283,7 +316,7 @@ public final class Survey {
         return members.stream()
                 .filter(one -> one.condition() == Condition.UNREAD)
                 .sorted(Comparator.comparing((Candidate one) -> one.history() == History.SINCE_LOSS)
-                        .thenComparing(one -> !memberHosts.contains(one.host().orElseThrow()))
+                        .thenComparing(one -> !memberHosts.contains(one.host().orElseThrow())).thenComparing(one -> ObservedPod.at(one.host().orElseThrow(), seen).filter(ObservedPod::hasDataFault).isPresent())
                         .thenComparing(one -> seen.pod(one.host().orElseThrow())
                                 .flatMap(PodFacts::storageCreated)
                                 .orElse(Instant.MAX)))
