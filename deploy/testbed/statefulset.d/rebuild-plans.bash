@@ -1,9 +1,10 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
 # The stories in which the bot recovers or restores the cluster itself, with TLS and with probes that need a quorum.
 
-rebuild_stories=(rebuild-survivor rebuild-latest rebuild-abort rebuild-moment rebuild-large rebuild-lone)
+rebuild_stories=(rebuild-survivor rebuild-latest rebuild-abort rebuild-moment rebuild-large rebuild-lone rebuild-lone-deleted
+  rebuild-claims rebuild-claims-bitnami)
 
-# When the step with these words in its title begins, all pods are held, and none has the new data yet.
+# When the step of a restore with these words in its title begins, all pods are held, and none has the new data yet.
 all_held='Move the data'
 
 # Two empty pods found a new cluster if they start while the survivor is down. A probe that kills it leaves that to chance,
@@ -120,6 +121,56 @@ story_rebuild_lone() {
   expect_old_data_on 1
 }
 
+# The volume has no data at this step, and the pod that follows has neither the hold nor the helper.
+story_rebuild_lone_deleted() {
+  allow_repairs
+  save_snapshot
+  write_keys 20
+  stop_at 'restore cluster from latest' 'Move the data'
+  ! compgen -G "$(volume_on 1)/data/member" >/dev/null || wrong 'the run has stopped at another step.'
+  kubectl delete pod etcd-0 >/dev/null
+  await has_met_lock etcd-0
+  follow_run bob "abort $plan"
+  expect "$answer" '^aborted: All changes were undone'
+  expect_rebuilt
+  ! compgen -G "$(volume_on 1)/data/snapshot.*" || wrong 'the snapshot was left on the volume.'
+}
+
+has_met_lock() { [[ $(kubectl logs "$1" 2>&1) == *proxy* ]]; } # POD
+
+# After the restore, the empty pods have another cluster id than the survivor.
+story_rebuild_claims() {
+  allow_repairs
+  recover_from_lost_claims
+  await members_have_writes >>"$work/said"
+  save_snapshot
+  rebuild 'restore cluster from latest'
+  recover_from_lost_claims
+}
+
+story_rebuild_claims_bitnami() { story_rebuild_claims; }
+
+recover_from_lost_claims() {
+  local begun first second
+  write_keys 50
+  : >"$work/room.json"
+  owed=$(count_writes) begun=$(milliseconds)
+  lab break etcd-0 lose-claim >/dev/null &
+  first=$!
+  lab break etcd-2 lose-claim >/dev/null &
+  second=$!
+  poll_seconds=0.2 await has_told HELD-FOR-REPAIR
+  tell "the watch has posted the holds $(($(milliseconds) - begun)) ms after the fault"
+  diagnose
+  expect "$(sed -n 2p <<<"$answer")" 'Run this now'
+  tell "diagnose has begun with them after $(($(milliseconds) - begun)) ms"
+  paste_lines "$(sed -n '3,/^$/p' <<<"$answer")"
+  wait "$first" && wait "$second" || wrong 'the claims were not replaced.'
+  await advises 'recover cluster from etcd-1'
+  tell "clients had $(($(count_writes) - owed)) more writes acknowledged since the fault began"
+  rebuild "$advice"
+}
+
 # `owed` counts the acknowledged writes that the next rebuild must keep.
 wipe() { # POD...
   local pod
@@ -143,9 +194,10 @@ advises() { # BEGINNING
 
 # What the clients write while the other pods join must be kept too.
 rebuild() { # WORDS
-  local set
+  local set title=$all_held
+  [[ $1 == restore* ]] || title='Back up /'
   set=$(kubectl get statefulset etcd -o 'jsonpath={.metadata.generation}')
-  approve_until "$1" "$all_held" give_up_later_writes
+  approve_until "$1" "$title" give_up_later_writes
   expect_done
   cp "$work/answer.json" "$work/rebuild.json"
   tell "$1 took $(run_milliseconds) ms"

@@ -52,6 +52,8 @@ install_for() { # STORY
     chart-karmada*) secrets=(--tls-secret etcd-client) ;;
     chart-*) ;;
     rebuild-lone) choices=(--chart milvus --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
+    rebuild-lone-deleted) choices=(--chart cloudpirates --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
+    rebuild-claims-bitnami) choices=(--chart milvus) ;;
     rebuild-large) choices=(--chart cloudpirates --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-*) choices=(--chart cloudpirates --tls --auth) secrets=(--tls-secret etcd-client --password-secret etcd-root/password) ;;
     *) choices=(--tls --auth) secrets=(--tls-secret etcd-client --password-secret etcd-root/password) ;;

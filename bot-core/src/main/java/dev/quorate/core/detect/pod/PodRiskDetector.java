@@ -93,7 +93,9 @@ public final class PodRiskDetector implements Detector {
     private static Optional<Finding> detectNoneReady(ObservedPod pod) {
         var isServing =
                 pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
-        if (!isServing || !new ClientAccess(pod.seen()).hasNoReadyPod()) {
+        // An etcd in a temporary container has no probe, and a finding of its own too.
+        var isInHeldPod = ObservedPod.all(pod.seen()).anyMatch(other -> other.isHeld() && other.host().isUp());
+        if (!isServing || isInHeldPod || !new ClientAccess(pod.seen()).hasNoReadyPod()) {
             return Optional.empty();
         }
         return Optional.of(NONE_READY
