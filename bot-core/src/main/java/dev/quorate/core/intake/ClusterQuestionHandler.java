@@ -143,10 +143,12 @@ var question = command.question();
         var now = clock.now();
         var suffix = rooms.clusters(incoming).size() > 1 ? " on " + name : "";
         var changes = new ChangesReport(question, name, suffix, snapshots.get());
-        var report = changes.hasLog()
-                ? changes.readLog(now)
-                : changes.readHistory(observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast)));
-        sendReport(incoming, question, report, name, now);
+        if (changes.hasLog()) {
+            sendReport(incoming, question, changes.readLog(now), name, now);
+            return;
+        }
+        var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast));
+        sendReport(incoming, question, addNextStep(changes.readHistory(seen), question, cluster, seen), name, now);
     }
 
     /// Observes as for `health`, so that no other answer knows less about lost data. `focus` are a plan's hosts.

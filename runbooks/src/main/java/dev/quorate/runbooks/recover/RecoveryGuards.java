@@ -1,5 +1,10 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.finding.Cure;
+import java.util.stream.Stream;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.KeyPattern;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Container;
@@ -96,10 +101,21 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
         for (var host : cluster.memberHosts()) {
             var owner = cluster.seen().facts(host).map(HostView.Facts::owner);
             if (owner.orElse(null) instanceof HostView.Foreign(var manager)) {
-                return Optional.of(refusals.foreignWithoutQuorum(host, manager));
+                return Optional.of(offerKeysFirst(refusals.foreignWithoutQuorum(host, manager, cluster.memberHosts().size())));
             }
         }
         return Optional.empty();
+    }
+
+    /// A cluster that serves can get its lost keys through etcd's API, whoever runs it.
+    private Refusal offerKeysFirst(Refusal refusal) {
+        var lost = cluster.survey().listRestoresOfLostData();
+        if (lost.isEmpty()) {
+            return refusal;
+        }
+        var keys = new Cure.Command("I can write the missing keys back instead. That needs no restart, and overwrites nothing.", BotCommand.restoreKeys(KeyPattern.ALL, lost.getFirst().command().object()));
+        var cures = refusal.remedy().cures().stream().map(cure -> cure.withPrefix("Or restore the whole cluster yourself. "));
+        return new Refusal(refusal.code(), refusal.what(), refusal.why(), Remedy.of(Stream.concat(Stream.of(keys), cures).toList()));
     }
 
     private Optional<Refusal> checkUnits() {

@@ -203,11 +203,8 @@ record CandidateLister(ClusterState seen) {
         if (lineage.continuity().openBreak().isPresent()) {
             return copy.timeline() == Copy.Timeline.LOST;
         }
-        return seen.before()
-                        .filter(then -> then.revision() >= lineage.reached())
-                        .isPresent()
-                && aside.revision() >= lineage.reached()
-                && aside.database()
+        // After a restore without a jump, only the history before it has gone as far as `reached`.
+        return seen.before().filter(then -> aside.revision() >= then.revision() && (then.revision() >= lineage.reached() || aside.revision() < lineage.reached())).isPresent() && aside.database()
                         .filter(stored -> !stored.contradicts(lineage.oldestKeys(), List.of()))
                         .isPresent();
     }
@@ -273,6 +270,6 @@ record CandidateLister(ClusterState seen) {
                         && reach.revision() > then.revision()
                         && !reach.at().orElse(snapshot.at()).isAfter(settled))
                 .isPresent();
-        return isBeyondLaterSighting || (seen.lineage().trail().isInGap(snapshot.at()) && !snapshot.isOfAnotherTool());
+        return isBeyondLaterSighting  || (seen.lineage().trail().isInGap(snapshot.at()) && !snapshot.isOfAnotherTool());
     }
 }
