@@ -138,37 +138,50 @@ story_rebuild_lone_deleted() {
 
 has_met_lock() { [[ $(kubectl logs "$1" 2>&1) == *proxy* ]]; } # POD
 
-# After the restore, the empty pods have another cluster id than the survivor.
+# Empty pods that start within seconds may just get their data from the survivor, so the first volumes come late. After
+# the restore, the empty pods have another cluster id than the survivor, and form a cluster at once.
 story_rebuild_claims() {
   allow_repairs
-  recover_from_lost_claims
+  recover_from_lost_claims late
   await members_have_writes >>"$work/said"
   save_snapshot
   rebuild 'restore cluster from latest'
-  recover_from_lost_claims
+  recover_from_lost_claims at-once
 }
 
 story_rebuild_claims_bitnami() { story_rebuild_claims; }
 
-recover_from_lost_claims() {
-  local begun first second
+recover_from_lost_claims() { # late|at-once: when the new claims get their volumes
+  local begun
   write_keys 50
   : >"$work/room.json"
+  kubectl delete pv disk-4 --ignore-not-found >/dev/null
   owed=$(count_writes) begun=$(milliseconds)
-  lab break etcd-0 lose-claim >/dev/null &
-  first=$!
-  lab break etcd-2 lose-claim >/dev/null &
-  second=$!
+  kubectl delete pvc data-etcd-0 data-etcd-2 --wait=false >/dev/null
+  kubectl delete pod etcd-0 etcd-2 --wait=false >/dev/null
+  [[ $1 == late ]] || provide_volumes &
   poll_seconds=0.2 await has_told HELD-FOR-REPAIR
   tell "the watch has posted the holds $(($(milliseconds) - begun)) ms after the fault"
+  wait $!
+  [[ $1 == late ]] || await has_empty_cluster
   diagnose
   expect "$(sed -n 2p <<<"$answer")" 'Run this now'
-  tell "diagnose has begun with them after $(($(milliseconds) - begun)) ms"
   paste_lines "$(sed -n '3,/^$/p' <<<"$answer")"
-  wait "$first" && wait "$second" || wrong 'the claims were not replaced.'
+  [[ $1 != late ]] || provide_volumes
   await advises 'recover cluster from etcd-1'
-  tell "clients had $(($(count_writes) - owed)) more writes acknowledged since the fault began"
   rebuild "$advice"
+}
+
+has_empty_cluster() { [[ $(kubectl logs etcd-0 2>&1) == *'ready to serve client requests'* ]]; }
+
+# The lab has no provisioner, so each new claim gets its old volume, emptied.
+provide_volumes() {
+  local host
+  for host in 1 3; do
+    kubectl wait --for='jsonpath={.status.phase}=Released' --timeout="${wait_seconds}s" "pv/disk-$host" >/dev/null
+    find "$(volume_on "$host")" -mindepth 1 -delete
+  done
+  kubectl patch pv disk-1 disk-3 --patch='{"spec": {"claimRef": {"uid": null, "resourceVersion": null}}}' >/dev/null
 }
 
 # `owed` counts the acknowledged writes that the next rebuild must keep.

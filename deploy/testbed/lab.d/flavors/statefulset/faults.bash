@@ -97,31 +97,11 @@ break_pod_by_power_off() { break_node_by power_off; }
 
 break_pod_by_reboot() { break_node_by reboot; }
 
-# The lab has no provisioner, so the new claim gets the old volume, emptied. No spare volume may be free meanwhile.
-break_pod_by_lose_claim() {
-  local volume disk
-  volume=$(volume_of_pod) disk=$(disk_of_pod)
-  reserve_spare_volumes
-  change delete pvc "data-$pod" --wait=false
-  change delete pod "$pod"
-  await_at_most "$wait_seconds" is_released "$volume" || fail "the claim of $pod is not deleted"
-  find "$disk" -mindepth 1 -delete
-  change patch pv "$volume" --patch='{"spec": {"claimRef": {"uid": null, "resourceVersion": null}}}'
-  say "deleted $pod and its claim; the new claim gets an empty volume"
-}
-
-is_released() { [[ $(field_of "pv/$1" .status.phase) == Released ]]; } # VOLUME
-
-reserve_spare_volumes() {
+break_pod_by_unbound_claim() {
   local volume
   for volume in $(field_of pv '.items[?(@.status.phase=="Available")].metadata.name'); do
-    [[ -n $(field_of "pv/$volume" .spec.claimRef.name) ]] \
-      || change patch pv "$volume" --patch='{"spec": {"claimRef": {"namespace": "default", "name": "reserved"}}}'
+    change patch pv "$volume" --patch='{"spec": {"claimRef": {"namespace": "default", "name": "reserved"}}}'
   done
-}
-
-break_pod_by_unbound_claim() {
-  reserve_spare_volumes
   change delete pvc "data-$pod" --wait=false
   change delete pod "$pod"
   say "deleted $pod and its claim, and reserved the spare volume; the new claim finds none"

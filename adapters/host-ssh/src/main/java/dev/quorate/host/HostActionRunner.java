@@ -122,7 +122,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
             case Action.SendSnapshot sent -> validateSnapshot(sent);
             case PodAction.DiscardSnapshot(_, var restore) when isInPod -> validateRestore(restore);
             case PodAction.LockVolume lock when isInPod -> validateDataPath(lock.dataDirectory(), "member");
-case PodAction _ -> Optional.of("this host is not a pod");
+            case PodAction _ -> Optional.of("this host is not a pod");
             case Action.RestoreData restore -> validateRestore(restore);
             case Action.SetAside(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.PutBack(_, var directory, var suffix) -> validateDataPath(directory, suffix);
@@ -163,8 +163,9 @@ case PodAction _ -> Optional.of("this host is not a pod");
             case PodAction.DiscardSnapshot(_, var restore) ->
                 ScriptCommand.of(
                         HostScript.DISCARD_SNAPSHOT, restore.dataDirectory(), restore.snapshotName(), restore.token());
-            case PodAction.LockVolume(_, var directory, var isLocked) -> ScriptCommand.of(HostScript.LOCK_VOLUME, directory, isLocked ? "lock" : "unlock");
-case PodAction _ -> throw new IllegalArgumentException("a pod is not reached over SSH");
+            case PodAction.LockVolume(_, var directory, var isLocked) ->
+                ScriptCommand.of(HostScript.LOCK_VOLUME, directory, isLocked ? "lock" : "unlock");
+            case PodAction _ -> throw new IllegalArgumentException("a pod is not reached over SSH");
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData restore -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(restore));
             case Action.UnmaskAndReload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "lift");

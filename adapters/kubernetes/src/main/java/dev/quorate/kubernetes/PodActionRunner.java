@@ -63,7 +63,8 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
                 return runScript(change, change.pod().helper());
             }
             if (isLockInTheWay(change)) {
-                var unlock = new PodAction.LockVolume(change.pod(), pod.facts().template().dataDirectory(), false);
+                var unlock = new PodAction.LockVolume(
+                        change.pod(), pod.facts().template().dataDirectory(), false);
                 var outcome = runScript(unlock, change.pod().helper());
                 if (!(outcome instanceof CallOutcome.Done)) {
                     return outcome;
@@ -86,19 +87,23 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
     /// An earlier plan may have left the lock. A start in this pod has lifted it already.
     private boolean isLockInTheWay(PodAction action) {
         var hasHelper = !pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded);
-        return action.effects().mayStartEtcd() && hasHelper && pod.facts().repair().joinContainers().findAny().isEmpty();
+        return action.effects().mayStartEtcd()
+                && hasHelper
+                && pod.facts().repair().joinContainers().findAny().isEmpty();
     }
 
     private CallOutcome runScript(Action.OnHost action, String helper) {
         var own = pod.listAttempts(helper);
         if (!own.isEmpty() && own.getLast().state() instanceof PodFacts.Waiting) {
-            return new CallOutcome.NotNow("the container " + own.getLast().name() + " of " + pod.name() + " has not started yet");
+            return new CallOutcome.NotNow(
+                    "the container " + own.getLast().name() + " of " + pod.name() + " has not started yet");
         }
         var running = pod.findHelper(Optional.of(helper)).orElse(helper);
-        return access.scriptsFor(pod).change(access.writer().shell(pod.namespace(), pod.name(), running), action, requests.timeLeft());
+        return access.scriptsFor(pod)
+                .change(access.writer().shell(pod.namespace(), pod.name(), running), action, requests.timeLeft());
     }
 
-/// Returns the outcome if nothing is to be sent.
+    /// Returns the outcome if nothing is to be sent.
     private Optional<CallOutcome> judge(PodAction action) throws KubernetesException {
         var target = action.pod();
         if (!target.name().equals(pod.name()) || !target.namespace().equals(pod.namespace())) {
@@ -117,7 +122,7 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.DiscardSnapshot discard ->
                 requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
             case PodAction.LockVolume _ -> requireHelper(target.helper()).or(this::requireHeld);
-case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
+            case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);
         };
@@ -131,7 +136,9 @@ case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
         if (live.isEmpty()) {
             return Optional.of(new CallOutcome.NotNow(describePod()));
         }
-        return pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded) ? SEND : DONE;
+        return pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded)
+                ? SEND
+                : DONE;
     }
 
     private Optional<CallOutcome> judgeStart(PodAction.StartInPod action) {

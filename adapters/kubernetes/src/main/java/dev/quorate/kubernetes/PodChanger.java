@@ -43,7 +43,8 @@ final class PodChanger {
             case PodAction.AddShellContainer add -> patch(patches.addHelper(add, requireVolume()));
             case PodAction.HoldPod _, PodAction.HoldLostPod _ -> hold(patches);
             case PodAction.RunRestoreTool run -> patch(patches.runTool(run, requireVolume()));
-            case PodAction.DiscardSnapshot _, PodAction.LockVolume _ -> throw new IllegalArgumentException("a script does that");
+            case PodAction.DiscardSnapshot _, PodAction.LockVolume _ ->
+                throw new IllegalArgumentException("a script does that");
             case PodAction.StartInPod start -> {
                 // Without its volume, etcd would join with data that ends with the container.
                 requireVolume();

@@ -50,7 +50,8 @@ record PodPatches(PodObject pod) {
     }
 
     Patch addHelper(PodAction.AddShellContainer action, PodTemplate.Volume data) {
-        var helper = copyOfEtcd(List.of("securityContext"), pod.nameNextAttempt(action.pod().helper()), action.image());
+        var helper = copyOfEtcd(
+                List.of("securityContext"), pod.nameNextAttempt(action.pod().helper()), action.image());
         return addOnVolume(helper, List.of("sh", "-c", IDLE), data);
     }
 
@@ -81,9 +82,8 @@ record PodPatches(PodObject pod) {
     }
 
     Patch start(PodAction.StartInPod action) {
-        
-        var join =
-                copyOfEtcd(JOIN_FIELDS, pod.nameNextAttempt(action.container()), action.image());
+
+        var join = copyOfEtcd(JOIN_FIELDS, pod.nameNextAttempt(action.container()), action.image());
         var mounts = join.putArray("volumeMounts");
         Fields.items(etcd().path("volumeMounts"))
                 .filter(mount -> !mount.has("subPath") && !mount.has("subPathExpr"))

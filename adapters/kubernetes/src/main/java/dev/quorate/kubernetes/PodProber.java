@@ -119,7 +119,8 @@ final class PodProber {
             case PodAction.AddShellContainer _ ->
                 List.of(onPod("patch", "ephemeralcontainers"), onPod("get", "exec"), onPod("create", "exec"));
             case PodAction.HoldPod _, PodAction.HoldLostPod _ -> List.of(onPod("patch", ""));
-            case PodAction.DiscardSnapshot _, PodAction.LockVolume _ -> List.of(onPod("get", "exec"), onPod("create", "exec"));
+            case PodAction.DiscardSnapshot _, PodAction.LockVolume _ ->
+                List.of(onPod("get", "exec"), onPod("create", "exec"));
             case PodAction.StartInPod _, PodAction.RunRestoreTool _ -> List.of(onPod("patch", "ephemeralcontainers"));
             case PodAction.RecreatePod _, PodAction.ReleasePod _ -> List.of(onPod("delete", ""));
             case PodAction.AbandonVolume abandon ->

@@ -1,7 +1,5 @@
 package dev.quorate.core.advice;
 
-import java.util.stream.Stream;
-
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
@@ -12,6 +10,7 @@ import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The findings of one observation, and the next step.
 ///
@@ -34,7 +33,8 @@ public record Advice(List<Finding> findings, Optional<Finding> first, Optional<C
 
     /// The next step, in the order to follow it. It ends with what to type next.
     public List<Cure> nextStep() {
-        return endWithCommand(Stream.concat(holds.stream(), first.stream().flatMap(finding -> finding.cures().stream())).toList());
+        return endWithCommand(Stream.concat(holds.stream(), first.stream().flatMap(finding -> finding.cures().stream()))
+                .toList());
     }
 
     /// Returns `first` with the whole next step as its cures.
@@ -73,7 +73,9 @@ public record Advice(List<Finding> findings, Optional<Finding> first, Optional<C
 
     /// What a report says right below its headline, because it cannot wait until the rest is read.
     public List<Report.Row> openingRows() {
-        return holds.map(cure -> Stream.concat(FindingText.cures(List.of(cure)).stream(), Stream.of(Report.Row.GAP)).toList()).orElse(List.of());
+        return holds.map(cure -> Stream.concat(FindingText.cures(List.of(cure)).stream(), Stream.of(Report.Row.GAP))
+                        .toList())
+                .orElse(List.of());
     }
 
     /// The rest of the next step, for a report that has the `openingRows`.
@@ -81,8 +83,14 @@ public record Advice(List<Finding> findings, Optional<Finding> first, Optional<C
         if (holds.isEmpty()) {
             return rows();
         }
-        var rest = nextStep().stream().skip(1).flatMap(cure -> cure.spelledOut().stream()).toList();
-        return Stream.concat(Stream.of(Report.Row.text("First run the commands at the top of this message.")), FindingText.cures(rest).stream()).toList();
+        var rest = nextStep().stream()
+                .skip(1)
+                .flatMap(cure -> cure.spelledOut().stream())
+                .toList();
+        return Stream.concat(
+                        Stream.of(Report.Row.text("First run the commands at the top of this message.")),
+                        FindingText.cures(rest).stream())
+                .toList();
     }
 
     /// Names the host to begin with, where several things are wrong.

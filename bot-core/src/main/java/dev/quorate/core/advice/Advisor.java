@@ -1,22 +1,20 @@
 package dev.quorate.core.advice;
 
-import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.detect.pod.EmptyPodHolds;
-import dev.quorate.core.finding.Severity;
-import java.util.function.UnaryOperator;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.pod.EmptyPodHolds;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PlanByHand;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
@@ -30,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,17 +59,34 @@ public final class Advisor {
         var checked = found.stream()
                 .map(finding -> finding.matters() ? withWorkingCures(finding) : forNotes.withWorkingCures(finding))
                 .toList();
-        var urgent = found.stream().filter(finding -> finding.severity() == Severity.CRITICAL && Findings.affectsHealth(finding)).toList();
+        var urgent = found.stream()
+                .filter(finding -> finding.severity() == Severity.CRITICAL && Findings.affectsHealth(finding))
+                .toList();
         var holds = urgent.isEmpty() ? Optional.<Cure>empty() : new EmptyPodHolds(seen).advise();
         var held = holds.map(Cure::lines).orElse(List.of());
-        UnaryOperator<Finding> afterHolds = finding -> finding.withCures(dropCovered(withWorkingCures(finding).cures(), held));
-        var next = AdviceOrder.findFirstToCure(found, finding -> !afterHolds.apply(finding).cures().isEmpty(), finding -> !isRefused(printStopIfRefused(finding.cures().getFirst()))).map(afterHolds);
-        return new Advice(checked, next.or(() -> holds.isPresent() ? Optional.of(afterHolds.apply(urgent.getFirst())) : new LastResort(this, seen).advise(urgent)), holds);
+        UnaryOperator<Finding> afterHolds = finding ->
+                finding.withCures(dropCovered(withWorkingCures(finding).cures(), held));
+        var next = AdviceOrder.findFirstToCure(
+                        found,
+                        finding -> !afterHolds.apply(finding).cures().isEmpty(),
+                        finding -> !isRefused(printStopIfRefused(finding.cures().getFirst())))
+                .map(afterHolds);
+        return new Advice(
+                checked,
+                next.or(() -> holds.isPresent()
+                        ? Optional.of(afterHolds.apply(urgent.getFirst()))
+                        : new LastResort(this, seen).advise(urgent)),
+                holds);
     }
 
     /// Leaves out the work by hand that these lines have done.
     private static List<Cure> dropCovered(List<Cure> cures, List<String> done) {
-        return cures.stream().filter(cure -> cure.lines().isEmpty() || !done.containsAll(cure.lines())).map(cure -> cure instanceof Cure.Choice(var words, var yes, var no) ? new Cure.Choice(words, dropCoveredUnlessAll(yes, done), dropCoveredUnlessAll(no, done)) : cure).toList();
+        return cures.stream()
+                .filter(cure -> cure.lines().isEmpty() || !done.containsAll(cure.lines()))
+                .map(cure -> cure instanceof Cure.Choice(var words, var yes, var no)
+                        ? new Cure.Choice(words, dropCoveredUnlessAll(yes, done), dropCoveredUnlessAll(no, done))
+                        : cure)
+                .toList();
     }
 
     private static List<Cure> dropCoveredUnlessAll(List<Cure> answer, List<String> done) {
@@ -78,7 +94,7 @@ public final class Advisor {
         return rest.isEmpty() ? answer : rest;
     }
 
-/// Returns the refusal without the commands that would be refused too, and with the next step at its end.
+    /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
     public Refusal addNextStep(Refusal refusal, Advice advice) {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
         var advised = Remedy.of(advice.nextStep()).commands();
@@ -225,7 +241,9 @@ public final class Advisor {
         if (pod.isPresent() && !(seen.health() instanceof ClusterHealth.Clear)) {
             return pod.get().hold(command.words() + " This holds the pod:");
         }
-        return findRefusal(command.request()).filter(refusal -> HOST_OBSTACLES.contains(refusal.code())).flatMap(_ -> new StopAdvice(host, seen)
+        return findRefusal(command.request())
+                .filter(refusal -> HOST_OBSTACLES.contains(refusal.code()))
+                .flatMap(_ -> new StopAdvice(host, seen)
                         .byHand(command.words() + " I cannot plan that on this host as it is."))
                 .orElse(cure);
     }

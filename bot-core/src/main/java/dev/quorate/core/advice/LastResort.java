@@ -1,49 +1,76 @@
 package dev.quorate.core.advice;
 
-import java.util.Optional;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.detect.pod.RebuildObstacles;
-import dev.quorate.core.finding.Finding;
-import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.detect.pod.AbsentPodCures;
-import java.util.List;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.finding.Cure;
-import dev.quorate.core.cluster.HostView;
-import java.util.stream.Stream;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.pod.AbsentPodCures;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.RebuildObstacles;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The next step for an urgent fault that no cure is left for. It says why the repair is refused, and then what the
 /// bot must see first or, if it sees everything, how to go on by hand.
 record LastResort(Advisor advisor, ClusterState seen) {
     /// `urgent` are the critical findings, with all their cures. A running plan is the next step itself.
     Optional<Finding> advise(List<Finding> urgent) {
-        if (urgent.isEmpty() || seen.exam().underWay().filter(run -> run.state() == OpenRun.State.RUNNING).isPresent()) {
+        if (urgent.isEmpty()
+                || seen.exam()
+                        .underWay()
+                        .filter(run -> run.state() == OpenRun.State.RUNNING)
+                        .isPresent()) {
             return Optional.empty();
         }
-        var finding = urgent.stream().filter(one -> !one.cures().isEmpty()).findFirst().orElseGet(urgent::getFirst);
-        var refusal = Remedy.of(finding.cures()).commands().stream().flatMap(command -> advisor.findRefusal(command).stream()).findFirst();
-        var why = refusal.map(found -> (found.what() + " " + found.why() + " " + found.remedy().caution()).strip()).orElse("I know of no safe repair yet.");
+        var finding = urgent.stream()
+                .filter(one -> !one.cures().isEmpty())
+                .findFirst()
+                .orElseGet(urgent::getFirst);
+        var refusal = Remedy.of(finding.cures()).commands().stream()
+                .flatMap(command -> advisor.findRefusal(command).stream())
+                .findFirst();
+        var why = refusal.map(found ->
+                        (found.what() + " " + found.why() + " " + found.remedy().caution()).strip())
+                .orElse("I know of no safe repair yet.");
         var cure = findUnseenHost().or(this::findPodThatCannotRun).orElseGet(this::adviseWorkByHand);
         return Optional.of(finding.withCures(List.of(cure.withPrefix(why + "\n"))));
     }
 
     private Optional<Cure> findUnseenHost() {
-        return seen.hosts().stream().filter(host -> !seen.isServingAt(host.address())).flatMap(host -> host instanceof HostView.Unreached gone ? Stream.of(gone) : Stream.empty()).findFirst()
-            .map(gone -> new Cure.ByHand(("I must first see " + gone.address() + ", which I cannot reach: " + gone.why() + ". " + gone.instead()).strip()));
+        return seen.hosts().stream()
+                .filter(host -> !seen.isServingAt(host.address()))
+                .flatMap(host -> host instanceof HostView.Unreached gone ? Stream.of(gone) : Stream.empty())
+                .findFirst()
+                .map(gone -> new Cure.ByHand(("I must first see " + gone.address() + ", which I cannot reach: "
+                                + gone.why() + ". " + gone.instead())
+                        .strip()));
     }
 
     private Optional<Cure> findPodThatCannotRun() {
-        return new AbsentPodCures(seen).pods().stream().findFirst().map(pod -> pod.describe("I must first see the volume of " + pod.name() + ". Find out why that pod cannot run:"));
+        return new AbsentPodCures(seen)
+                .pods().stream()
+                        .findFirst()
+                        .map(pod -> pod.describe("I must first see the volume of " + pod.name()
+                                + ". Find out why that pod cannot run:"));
     }
 
     private Cure adviseWorkByHand() {
         if (ObservedPod.all(seen).findAny().isPresent()) {
             return RebuildObstacles.WORK_BY_HAND;
         }
-        var down = seen.addresses().stream().filter(host -> !seen.isServingAt(host)).sorted().toList();
-        var log = down.isEmpty() ? "" : " The log of etcd on " + Amounts.list(down) + " may show a cause that I do not know.";
-        return new Cure.ByHand("Delete nothing." + log + " To repair the cluster by hand, first copy etcd's data directory on every host. Then follow etcd's guide \"Disaster recovery\".");
+        var down = seen.addresses().stream()
+                .filter(host -> !seen.isServingAt(host))
+                .sorted()
+                .toList();
+        var log = down.isEmpty()
+                ? ""
+                : " The log of etcd on " + Amounts.list(down) + " may show a cause that I do not know.";
+        return new Cure.ByHand("Delete nothing." + log
+                + " To repair the cluster by hand, first copy etcd's data directory on every host. Then follow"
+                + " etcd's guide \"Disaster recovery\".");
     }
 }

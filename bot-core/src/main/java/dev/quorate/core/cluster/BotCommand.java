@@ -1,8 +1,7 @@
 package dev.quorate.core.cluster;
 
-import java.util.Optional;
-
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +66,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     /// The word with which the object of a recovery names a directory on its host.
     public static final String BACKUP = "backup";
 
-public static final BotCommand RESTART_MEMBERS = of(Verb.RESTART_MEMBERS, "");
+    public static final BotCommand RESTART_MEMBERS = of(Verb.RESTART_MEMBERS, "");
     public static final BotCommand SAVE_SNAPSHOT = of(Verb.SAVE_SNAPSHOT, "");
     public static final BotCommand DEFRAGMENT = of(Verb.DEFRAGMENT_CLUSTER, "");
     public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");

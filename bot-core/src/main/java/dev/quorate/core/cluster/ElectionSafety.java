@@ -69,7 +69,10 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     Remedy.unlessDiagnosed(
                             "Ask `diagnose`, because that member's data may make the recovery unnecessary."));
         }
-        var withLog = relevantHosts().filter(host -> !host.equals(start.host()) && hasWal(host) && !start.pending().changed().contains(host));
+        var withLog = relevantHosts()
+                .filter(host -> !host.equals(start.host())
+                        && hasWal(host)
+                        && !start.pending().changed().contains(host));
         var others = Copy.furthestFirst(withLog.toList(), host -> Copy.on(host, seen));
         var own = Copy.on(start.host(), seen);
         for (var other : others) {

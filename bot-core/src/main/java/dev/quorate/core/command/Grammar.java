@@ -338,7 +338,9 @@ public final class Grammar {
                 }
                 return rejectIncomplete(command);
             }
-            if (part instanceof Phrase.Clause(var fixed, _) && !part.equals(parts.getLast()) && !left.getFirst().equalsIgnoreCase(fixed)) {
+            if (part instanceof Phrase.Clause(var fixed, _)
+                    && !part.equals(parts.getLast())
+                    && !left.getFirst().equalsIgnoreCase(fixed)) {
                 continue;
             }
             var word = left.removeFirst();
@@ -348,8 +350,12 @@ public final class Grammar {
                         return rejectIncomplete(command);
                     }
                     var value = slot.kind() == Phrase.Kind.MEMBERS ? left : left.subList(0, 1);
-slots.put(slot.name(), slot.kind() == Phrase.Kind.MEMBERS ? toMembers(value) : toArgument(slot.kind(), value.getFirst()));
-value.clear();
+                    slots.put(
+                            slot.name(),
+                            slot.kind() == Phrase.Kind.MEMBERS
+                                    ? toMembers(value)
+                                    : toArgument(slot.kind(), value.getFirst()));
+                    value.clear();
                 }
                 case Phrase.Word(var fixed) -> {
                     if (!word.equalsIgnoreCase(fixed)) {
@@ -396,14 +402,16 @@ value.clear();
 
     /// Returns the slots of a command that the bot advises: its object fills the first, and its clause the last.
     public static Map<String, Ask.Argument> fillSlots(Phrase phrase, BotCommand command) {
-        var values = Stream.of(command.subject(), command.clause()).filter(value -> !value.isEmpty()).iterator();
+        var values = Stream.of(command.subject(), command.clause())
+                .filter(value -> !value.isEmpty())
+                .iterator();
         var slots = new HashMap<String, Ask.Argument>();
         for (var part : phrase.parts()) {
             if (part instanceof Phrase.Clause(var word, var slot) && word.equals(BotCommand.BACKUP)) {
                 command.backup().ifPresent(name -> slots.put(slot.name(), new Ask.ForName(name)));
                 continue;
             }
-var slot = part instanceof Phrase.Clause clause ? clause.slot() : part;
+            var slot = part instanceof Phrase.Clause clause ? clause.slot() : part;
             if (slot instanceof Phrase.Slot(var name, var kind, _) && values.hasNext()) {
                 var value = values.next();
                 var isList = kind == Phrase.Kind.MEMBERS;

@@ -1,14 +1,7 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.question.DiagnoseQuestion;
-import java.time.Duration;
-import dev.quorate.core.run.LastingCause;
-import dev.quorate.core.question.BriefDiagnosis;
-import dev.quorate.core.run.RunState;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.runner.RunQueue;
-
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
@@ -30,7 +23,9 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.question.BriefDiagnosis;
 import dev.quorate.core.question.ChangesQuestion;
+import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
@@ -38,7 +33,11 @@ import dev.quorate.core.question.SettingQuestion;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.LastingCause;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +60,7 @@ public record ClusterQuestionHandler(
 
     private static final Duration HALT_WAIT = Duration.ofSeconds(20);
 
-void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
+    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
         answer(incoming, command, List.of());
     }
 
@@ -85,14 +84,17 @@ void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) thr
     }
 
     private void answer(
-            IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, RunQueue queue) throws InterruptedException {
-var cluster = queue.cluster();
-var question = command.question();
+            IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, RunQueue queue)
+            throws InterruptedException {
+        var cluster = queue.cluster();
+        var question = command.question();
         if (question instanceof ChangesQuestion changes) {
             answerChanges(incoming, changes, cluster);
             return;
         }
-        var seen = afterBlockedRun(queue, observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster)));
+        var seen = afterBlockedRun(
+                queue,
+                observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster)));
         var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
@@ -116,8 +118,11 @@ var question = command.question();
 
     /// A run that waits in vain is about to halt. Only then can an answer name a next step that works.
     private ClusterState afterBlockedRun(RunQueue queue, ClusterState seen) throws InterruptedException {
-        var running = queue.activeRun().filter(run -> run.state() == RunState.RUNNING && !run.mark().isUndo());
-        if (running.flatMap(run -> LastingCause.find(run, seen)).filter(LastingCause::isCertain).isEmpty()) {
+        var running = queue.activeRun()
+                .filter(run -> run.state() == RunState.RUNNING && !run.mark().isUndo());
+        if (running.flatMap(run -> LastingCause.find(run, seen))
+                .filter(LastingCause::isCertain)
+                .isEmpty()) {
             return seen;
         }
         queue.awaitIdle(HALT_WAIT);
@@ -126,8 +131,11 @@ var question = command.question();
 
     /// Without a quorum, every answer ends with the next step. That needs the data on the hosts, which few questions
     /// read.
-    private Report addNextStep(Report report, Question question, ClusterReader cluster, ClusterState seen) throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Clear || question instanceof DiagnoseQuestion || question instanceof SituationQuestion) {
+    private Report addNextStep(Report report, Question question, ClusterReader cluster, ClusterState seen)
+            throws InterruptedException {
+        if (seen.health() instanceof ClusterHealth.Clear
+                || question instanceof DiagnoseQuestion
+                || question instanceof SituationQuestion) {
             return report;
         }
         var health = new HealthQuestion();

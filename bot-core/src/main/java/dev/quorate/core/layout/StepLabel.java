@@ -81,8 +81,9 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case PodAction.AbandonVolume on -> onHost(on, "Delete its claim and its pod", StepRole.STOP);
             case PodAction.HoldLostPod on -> onHost(on, "Hold the pod", StepRole.STOP);
             case PodAction.RunRestoreTool on -> onHost(on, "Run " + on.restore().program(), StepRole.RESTORE);
-            case PodAction.LockVolume on -> onHost(on, on.isLocked() ? "Lock the volume" : "Unlock the volume", StepRole.STOP);
-case PodAction.DiscardSnapshot on -> onHost(on, "Delete the uploaded snapshot", StepRole.TIDY);
+            case PodAction.LockVolume on ->
+                onHost(on, on.isLocked() ? "Lock the volume" : "Unlock the volume", StepRole.STOP);
+            case PodAction.DiscardSnapshot on -> onHost(on, "Delete the uploaded snapshot", StepRole.TIDY);
             case PodAction.StartInPod on
             when on.forcesNewCluster() -> onHost(on, "Start as the only member", StepRole.ALONE);
             case PodAction.StartInPod on -> onHost(on, "Start", StepRole.START);

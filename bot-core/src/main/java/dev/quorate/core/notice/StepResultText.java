@@ -51,7 +51,7 @@ final class StepResultText {
             case PodAction.HoldLostPod _ -> "Set the hold";
             case PodAction.RunRestoreTool run -> "Ran " + run.restore().program() + " in a temporary container";
             case PodAction.LockVolume lock -> lock.isLocked() ? "Locked the start of etcd" : "Lifted the start lock";
-case PodAction.DiscardSnapshot _ -> "Deleted the uploaded snapshot";
+            case PodAction.DiscardSnapshot _ -> "Deleted the uploaded snapshot";
             case PodAction.StartInPod _ -> "Started etcd in a temporary container";
             case PodAction.RecreatePod _, PodAction.ReleasePod _ ->
                 "Ended the hold with a new pod, and started etcd as usual";

@@ -50,12 +50,13 @@ public record Phrase(List<Part> parts) {
     /// Y,Z:MEMBERS]` at the end is a clause.
     public static Phrase of(String text) {
         var pieces = text.split(" \\[", -1);
-        var parts = new ArrayList<>(Arrays.stream(pieces[0].split(" ", -1)).map(Phrase::parsePart).toList());
+        var parts = new ArrayList<>(
+                Arrays.stream(pieces[0].split(" ", -1)).map(Phrase::parsePart).toList());
         for (var piece : List.of(pieces).subList(1, pieces.length)) {
             var clause = piece.substring(0, piece.length() - 1).split(" ", 2);
             parts.add(new Clause(clause[0], (Slot) parsePart(clause[1])));
         }
-return new Phrase(parts);
+        return new Phrase(parts);
     }
 
     private static Part parsePart(String text) {

@@ -144,7 +144,12 @@ public sealed interface PodCheck extends Check {
             if (!isLocked && seen.findAnswerAt(pod.host()).isPresent()) {
                 return Verdict.holds(words());
             }
-            return VerdictFactory.checkDataDir(seen, pod.host(), data -> data.isStartLocked() == isLocked ? Verdict.holds(words()) : Verdict.not(new VolumeLocked(pod, !isLocked).words()));
+            return VerdictFactory.checkDataDir(
+                    seen,
+                    pod.host(),
+                    data -> data.isStartLocked() == isLocked
+                            ? Verdict.holds(words())
+                            : Verdict.not(new VolumeLocked(pod, !isLocked).words()));
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.quorate.core.plan;
 
-import java.util.stream.Stream;
-
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.settings.ShellWords;
@@ -9,24 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The commands for the actions on one pod of a plan.
 ///
 /// - `usesFunctions`: whether they are part of a script that defines `q_kubectl`, `q_sh` and `q_beside`. Otherwise
 ///   each line is read by itself. kubectl has no command that copies a container, so that is then a comment
-record PodCommands(PodTarget pod, Optional<String> dataDirectory, Optional<String> walDirectory, boolean usesFunctions) {
+record PodCommands(
+        PodTarget pod, Optional<String> dataDirectory, Optional<String> walDirectory, boolean usesFunctions) {
     private static final String UNLOCK = "[ ! -f proxy ] || rm proxy";
 
     /// The first process of a container ignores TERM unless it has a trap, and would delay the pod's deletion.
     private static final List<String> IDLE = List.of("sh", "-c", "trap exit TERM; sleep 86400 & wait");
 
     static PodCommands inPlan(Plan plan, PodTarget pod, boolean usesFunctions) {
-        var focus = plan.focus().stream().filter(one -> one.address().equals(pod.host())).findFirst();
+        var focus = plan.focus().stream()
+                .filter(one -> one.address().equals(pod.host()))
+                .findFirst();
         var wal = focus.map(HostFocus::walDirectory).filter(path -> !path.isEmpty());
         return new PodCommands(pod, focus.map(HostFocus::dataDirectory), wal, usesFunctions);
     }
 
-/// Empty for an action that no tool can do in a pod.
+    /// Empty for an action that no tool can do in a pod.
     List<String> of(Action.OnHost action) {
         return switch (action) {
             case PodAction onPod -> changePod(onPod);
@@ -55,14 +57,16 @@ record PodCommands(PodTarget pod, Optional<String> dataDirectory, Optional<Strin
                 addContainer(pod.helper(), add.image(), List.of(setCommand(IDLE), ".imagePullPolicy = null"));
             case PodAction.RunRestoreTool run ->
                 addContainer(run.container(), run.image(), List.of(setCommand(run.command())));
-            case PodAction.StartInPod start -> afterUnlock(addContainer(start.container(), start.image(), listEdits(start)));
-case PodAction.LockVolume(_, var data, var isLocked) -> changeVolume(data, isLocked ? "touch proxy" : UNLOCK);
+            case PodAction.StartInPod start ->
+                afterUnlock(addContainer(start.container(), start.image(), listEdits(start)));
+            case PodAction.LockVolume(_, var data, var isLocked) ->
+                changeVolume(data, isLocked ? "touch proxy" : UNLOCK);
             case PodAction.DiscardSnapshot(_, var restore) ->
                 changeVolume(restore.dataDirectory(), "rm -rf " + restore.stagingDirectory());
             case PodAction.HoldPod _, PodAction.HoldLostPod _ ->
                 List.of(kubectl("set image pod/" + pod.name() + " " + pod.container() + "=" + PodTemplate.HELD_IMAGE));
             case PodAction.RecreatePod _ -> afterUnlock(List.of(deletePod()));
-case PodAction.ReleasePod _ -> List.of(deletePod());
+            case PodAction.ReleasePod _ -> List.of(deletePod());
             case PodAction.AbandonVolume abandon ->
                 List.of(
                         kubectl("delete pvc " + abandon.claim() + " --wait=false"),
@@ -75,7 +79,9 @@ case PodAction.ReleasePod _ -> List.of(deletePod());
     }
 
     private List<String> afterUnlock(List<String> start) {
-        return Stream.concat(dataDirectory.stream().flatMap(data -> changeVolume(data, UNLOCK).stream()), start.stream()).toList();
+        return Stream.concat(
+                        dataDirectory.stream().flatMap(data -> changeVolume(data, UNLOCK).stream()), start.stream())
+                .toList();
     }
 
     private List<String> moveIntoPlace(Action.RestoreData restore) {

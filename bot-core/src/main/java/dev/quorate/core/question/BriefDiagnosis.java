@@ -1,9 +1,5 @@
 package dev.quorate.core.question;
 
-import java.util.Collections;
-import dev.quorate.core.finding.FindingText;
-import java.util.stream.Stream;
-
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -11,11 +7,14 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The least that an answer to another question must say about a fault: its name, and the way on.
 public record BriefDiagnosis(ClusterState seen, Advice advice) {
@@ -59,7 +58,8 @@ public record BriefDiagnosis(ClusterState seen, Advice advice) {
         rows.addAll(FindingText.cause(advice.first().orElseThrow().withoutLogs()));
         rows.addAll(advice.closingRows());
         var buttons = Stream.of(advice.commands(), report.buttons(), List.of(BotCommand.DIAGNOSE.typed()));
-        return report.withRows(rows).offering(buttons.flatMap(List::stream).distinct().toList());
+        return report.withRows(rows)
+                .offering(buttons.flatMap(List::stream).distinct().toList());
     }
 
     private boolean isOutage() {

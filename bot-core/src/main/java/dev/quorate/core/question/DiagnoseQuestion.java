@@ -42,7 +42,7 @@ public record DiagnoseQuestion() implements Question {
     /// The answer for those findings of an observation that are `shown`, with nothing to follow.
     public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
-rows.addAll(shown.openingRows());
+        rows.addAll(shown.openingRows());
         rows.addAll(new UrgencyText(seen, all).rows());
         rows.addAll(explainFindings(shown, seen, List.of()));
         return buildReport(rows, seen, all, shown);
@@ -88,7 +88,7 @@ rows.addAll(shown.openingRows());
                         host.map(named -> AdviceOrder.preferHost(named, found)).orElse(found));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
-rows.addAll(shown.openingRows());
+        rows.addAll(shown.openingRows());
         rows.addAll(new UrgencyText(seen, all).rows());
         if (member.isPresent() && host.isEmpty()) {
             rows.add(UnknownHostText.of(seen, member.get()));
@@ -187,7 +187,9 @@ rows.addAll(shown.openingRows());
                     .ifPresent(run -> rows.addAll(List.of(
                             Report.Row.GAP,
                             Report.Row.text("I cannot plan a repair while plan " + run.plan()
-                                    + " is running. It halts by itself if it cannot go on, and `stop` halts it sooner. Then ask `diagnose` for the next step."))));
+                                    + " is running. It halts by itself if it cannot go on, and"
+                                    + " `stop` halts it sooner. Then ask `diagnose` for the"
+                                    + " next step."))));
         }
         return rows;
     }

@@ -50,7 +50,7 @@ public record HealthQuestion() implements Question {
         var advice = new Advisor(planner, seen).adviseOn(Findings.detectWithSnapshots(seen));
         var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, findings))));
-rows.addAll(advice.openingRows());
+        rows.addAll(advice.openingRows());
         rows.addAll(new UrgencyText(seen, findings).rows());
         var ofCluster = findings.stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))

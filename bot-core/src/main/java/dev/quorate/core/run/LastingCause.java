@@ -1,15 +1,15 @@
 package dev.quorate.core.run;
 
-import java.util.Optional;
-import dev.quorate.core.finding.Layer;
-import dev.quorate.core.finding.Finding;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
-import java.util.Objects;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Subject;
 import java.util.Comparator;
 import java.util.List;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.finding.Subject;
-import dev.quorate.core.cluster.ClusterState;
+import java.util.Objects;
+import java.util.Optional;
 
 /// Why what a run waits for will not come back by itself, or comes back sooner with a repair that the run blocks.
 ///
@@ -21,23 +21,36 @@ public record LastingCause(Finding finding, boolean isCertain) {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        return Findings.detect(seen).stream().filter(Finding::matters).flatMap(finding -> judge(finding, run, seen, missing).stream()).max(Comparator.comparing(LastingCause::isCertain));
+        return Findings.detect(seen).stream()
+                .filter(Finding::matters)
+                .flatMap(finding -> judge(finding, run, seen, missing).stream())
+                .max(Comparator.comparing(LastingCause::isCertain));
     }
 
-    private static Optional<LastingCause> judge(Finding finding, RunProgress run, ClusterState seen, List<String> missing) {
+    private static Optional<LastingCause> judge(
+            Finding finding, RunProgress run, ClusterState seen, List<String> missing) {
         var lacksQuorum = missing.contains(TransientOutageFinder.QUORUM_LABEL);
-        if (!(finding.subject() instanceof Subject.Host(var host)) || seen.isServingAt(host) || !(lacksQuorum || missing.contains(host.value()))) {
+        if (!(finding.subject() instanceof Subject.Host(var host))
+                || seen.isServingAt(host)
+                || !(lacksQuorum || missing.contains(host.value()))) {
             return Optional.empty();
         }
-        var wasUp = run.startedHosts().containsKey(host) || run.plan().start().seats().stream().anyMatch(seat -> seat.healthy() && seat.address().equals(host));
+        var wasUp = run.startedHosts().containsKey(host)
+                || run.plan().start().seats().stream()
+                        .anyMatch(seat -> seat.healthy() && seat.address().equals(host));
         if (!wasUp) {
             // Its start would end the outage, however long the others stay away.
-            return finding.layer() == Layer.PROCESS && seen.unit(host).isPresent() && hadQuorumAtStart(run) ? Optional.of(new LastingCause(finding, true)) : Optional.empty();
+            return finding.layer() == Layer.PROCESS && seen.unit(host).isPresent() && hadQuorumAtStart(run)
+                    ? Optional.of(new LastingCause(finding, true))
+                    : Optional.empty();
         }
         return switch (finding.layer()) {
             case DATA -> Optional.of(new LastingCause(finding, true));
             // Kubernetes mends a pod by itself, and a host that has booted needs its time.
-            case PROCESS, HOST -> seen.unit(host).isPresent() && !hasRebooted(run, host, seen) ? Optional.of(new LastingCause(finding, false)) : Optional.empty();
+            case PROCESS, HOST ->
+                seen.unit(host).isPresent() && !hasRebooted(run, host, seen)
+                        ? Optional.of(new LastingCause(finding, false))
+                        : Optional.empty();
             case BOT, CLUSTER, LOAD, UNKNOWN -> Optional.empty();
         };
     }
@@ -48,6 +61,8 @@ public record LastingCause(Finding finding, boolean isCertain) {
 
     private static boolean hasRebooted(RunProgress run, Address host, ClusterState seen) {
         var key = "boot/" + host;
-        return !Objects.equals(run.plan().fingerprint().facts().get(key), seen.fingerprint().facts().get(key));
+        return !Objects.equals(
+                run.plan().fingerprint().facts().get(key),
+                seen.fingerprint().facts().get(key));
     }
 }

@@ -107,7 +107,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
             case Action.UpdatePeerUrl(var member, var url) -> judgePeerUrl(member, url);
             case Action.RestoreCertificates restore -> judgeCertificates(restore);
             case PodAction.HoldPod(var pod, _) -> judgeStop(number, pod.host());
-case PodAction.ReleasePod release -> judgeRelease(number, release.pod());
+            case PodAction.ReleasePod release -> judgeRelease(number, release.pod());
             // The gate or the guard decides.
             case Action.UnmaskAndStart _, Action.Enable _, Action.RemoveAdded _ -> new Harmless();
             // A running etcd uses none of these. The end of an abort locks a stopped one that must not start.

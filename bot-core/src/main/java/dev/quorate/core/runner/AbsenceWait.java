@@ -1,11 +1,10 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.run.LastingCause;
-
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.LastingCause;
 import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.TransientOutageFinder;
@@ -47,7 +46,7 @@ final class AbsenceWait {
     private final Set<String> announcedAbsent = new HashSet<>();
 
     AbsenceWait(Clock clock, Consumer<String> reportProgress, Diagnosis diagnosis) {
-this.diagnosis = diagnosis;
+        this.diagnosis = diagnosis;
         this.clock = clock;
         this.reportProgress = reportProgress;
     }
@@ -61,8 +60,8 @@ this.diagnosis = diagnosis;
         var absent = TransientOutageFinder.findMissing(run, seen);
         if (absent.isEmpty()) {
             isInVain = false;
-nextDiagnosis = Optional.empty();
-passingTimer = Optional.empty();
+            nextDiagnosis = Optional.empty();
+            passingTimer = Optional.empty();
         } else if (isInVain || needsPerson(run)) {
             isInVain = true;
             return false;
@@ -88,11 +87,15 @@ passingTimer = Optional.empty();
         }
         var cause = diagnosis.findCause(run);
         nextDiagnosis = Optional.of(new PollTimer(clock, DIAGNOSIS_INTERVAL));
-        passingTimer = cause.isEmpty() ? Optional.empty() : passingTimer.or(() -> Optional.of(new PollTimer(clock, PASSING_STATE)));
-        return cause.isPresent() && (cause.get().isCertain() || !passingTimer.orElseThrow().hasTimeLeft());
+        passingTimer = cause.isEmpty()
+                ? Optional.empty()
+                : passingTimer.or(() -> Optional.of(new PollTimer(clock, PASSING_STATE)));
+        return cause.isPresent()
+                && (cause.get().isCertain() || !passingTimer.orElseThrow().hasTimeLeft());
     }
 
-    /// Whether the last `shouldWait` has given up because the cause needs a person. No other time is worth waiting then.
+    /// Whether the last `shouldWait` has given up because the cause needs a person. No other time is worth waiting
+    /// then.
     boolean isInVain() {
         return isInVain;
     }

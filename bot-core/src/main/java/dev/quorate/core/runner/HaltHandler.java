@@ -1,18 +1,15 @@
 package dev.quorate.core.runner;
 
-import java.util.Optional;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.run.LastingCause;
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.Copies;
-
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.FindingText;
@@ -34,6 +31,7 @@ import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.HaltCode;
+import dev.quorate.core.run.LastingCause;
 import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -44,6 +42,7 @@ import dev.quorate.core.run.TransientOutageFinder;
 import dev.quorate.core.run.UndoReview;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -192,8 +191,9 @@ record HaltHandler(
     /// left out if it is the command that every halt ends with.
     private String diagnose(RunProgress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var halting = OpenRuns.asHalted(progress, retryCanWork, recorder);
-        var advice = advise(withPast(new Observer(clock).observe(cluster, new Purpose.MoreDetails(seen), CAUSES), List.of(halting)));
-var causes = advice.findings().stream()
+        var advice = advise(withPast(
+                new Observer(clock).observe(cluster, new Purpose.MoreDetails(seen), CAUSES), List.of(halting)));
+        var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isAboutOpenRun(finding)
                         && finding.layer() != Layer.UNKNOWN
@@ -213,17 +213,20 @@ var causes = advice.findings().stream()
     }
 
     /// The step cannot go on, though it has not failed.
-    StepOutcome onHalt(RunProgress progress, ClusterState seen, HaltCode code, String why, boolean retryCanWork) throws InterruptedException {
-        return askPerson(code, why, retryCanWork, diagnose(progress, seen, retryCanWork), HaltedRunText.describeAbort(progress));
+    StepOutcome onHalt(RunProgress progress, ClusterState seen, HaltCode code, String why, boolean retryCanWork)
+            throws InterruptedException {
+        return askPerson(
+                code, why, retryCanWork, diagnose(progress, seen, retryCanWork), HaltedRunText.describeAbort(progress));
     }
 
     Optional<LastingCause> findLastingCause(RunProgress progress) throws InterruptedException {
         return LastingCause.find(progress, observeAnew(List.of(OpenRuns.asHalted(progress, true, recorder))));
-}
+    }
 
-/// Returns the next step, on a new line, if the run that ends now leaves an outage or a loss of data behind.
+    /// Returns the next step, on a new line, if the run that ends now leaves an outage or a loss of data behind.
     String adviseAfterEnd(ClusterState seen) throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).unique().isEmpty()) {
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && new Copies(seen, health).unique().isEmpty()) {
             return "";
         }
         var rows = advise(observeAnew(List.of())).rows();
@@ -231,7 +234,8 @@ var causes = advice.findings().stream()
     }
 
     private ClusterState observeAnew(List<OpenRun> runs) throws InterruptedException {
-        return new Observer(clock).observe(cluster, new Purpose.ForAnswer(List.of(), seen -> withPast(seen, runs)), CAUSES);
+        return new Observer(clock)
+                .observe(cluster, new Purpose.ForAnswer(List.of(), seen -> withPast(seen, runs)), CAUSES);
     }
 
     private ClusterState withPast(ClusterState seen, List<OpenRun> runs) {
@@ -239,7 +243,7 @@ var causes = advice.findings().stream()
         return known.with(known.exam().beside(runs));
     }
 
-private Advice advise(ClusterState seen) {
+    private Advice advise(ClusterState seen) {
         return new Advisor(planners.apply(cluster.inventory()), seen).advise();
     }
 

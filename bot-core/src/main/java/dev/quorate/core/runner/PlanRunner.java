@@ -191,14 +191,15 @@ final class PlanRunner {
         var locks = stepRunner.lockLeftStopped(progress, mayAct, seen);
         var dependents = stepRunner.restoreDependents(progress, mayAct);
         var summary = Sentences.joinLines(
-                stepRunner.describeLossAfterAbort(progress, seen),
-                AbortedRunText.describeAfterAbort(progress, recorder.entries(run), stopped.keySet()) + " "
-                        + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
-                SetAsideDataText.of(permit.plan(), recorder.entries(run))
-                        + AbortedRunText.describeWorkAfterAbort(progress)
-                        + AbortedRunText.describeHostOnlyData(seen, stopped)
-                        + SetAsideDataText.describeStrandedWrites(seen)
-                        + locks) + haltHandler.adviseAfterEnd(seen);
+                        stepRunner.describeLossAfterAbort(progress, seen),
+                        AbortedRunText.describeAfterAbort(progress, recorder.entries(run), stopped.keySet()) + " "
+                                + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
+                        SetAsideDataText.of(permit.plan(), recorder.entries(run))
+                                + AbortedRunText.describeWorkAfterAbort(progress)
+                                + AbortedRunText.describeHostOnlyData(seen, stopped)
+                                + SetAsideDataText.describeStrandedWrites(seen)
+                                + locks)
+                + haltHandler.adviseAfterEnd(seen);
         if (isFullySelfAborted(progress)) {
             return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
         }

@@ -58,7 +58,8 @@ final class PostconditionWait {
         }
         var awaitsReturn = run.absenceWait().shouldWait(progress, seen) && !progress.stopAsked();
         // A learner may take an hour to catch up, but not while nobody serves.
-        var isOutage = (attempt.isReadOnly() || run.absenceWait().isInVain()) && run.absenceWait().isQuorumOverdue(progress, seen);
+        var isOutage = (attempt.isReadOnly() || run.absenceWait().isInVain())
+                && run.absenceWait().isQuorumOverdue(progress, seen);
         var isInVain = unmet.hopeless() || isOutage;
         var isOver = isInVain || (!timeout.hasTimeLeft(seen) && !awaitsReturn);
         if (RebootHandler.hasReboot(progress, seen) || (isOver && run.hasRebooted())) {

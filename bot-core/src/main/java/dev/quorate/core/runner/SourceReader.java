@@ -36,8 +36,12 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var action = attempt.action();
         var writesToSurvivor = action.effects().host().equals(plan.survivor())
                 && (action.replacesData() || action.as(Action.CommitLog.class).isPresent());
-        var awaitsBackup = plan.steps().stream().skip(attempt.mark().step() - 1L).anyMatch(step -> step.action() instanceof Action.PutBack);
-return !hasBegunStart(progress) && !awaitsBackup && (writesToSurvivor || action.effects().runsUnit());
+        var awaitsBackup = plan.steps().stream()
+                .skip(attempt.mark().step() - 1L)
+                .anyMatch(step -> step.action() instanceof Action.PutBack);
+        return !hasBegunStart(progress)
+                && !awaitsBackup
+                && (writesToSurvivor || action.effects().runsUnit());
     }
 
     static boolean hasBegunStart(RunProgress progress) {

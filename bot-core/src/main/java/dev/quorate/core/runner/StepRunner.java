@@ -92,7 +92,8 @@ public final class StepRunner implements AutoCloseable {
         var absenceWait = new AbsenceWait(
                 clock,
                 how -> recorder.append(
-                        id, new RunEvent.Advanced(recorder.progress(id).mark(), how)), haltHandler::findLastingCause);
+                        id, new RunEvent.Advanced(recorder.progress(id).mark(), how)),
+                haltHandler::findLastingCause);
         this.run = new StepContext(id, recorder, observer, absenceWait, clock, context.goingDown());
         this.notNowPauses = new NotNowPauses(clock);
         var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);

@@ -71,7 +71,7 @@ final class UnknownOutcomeWait {
         }
         var awaitsReturn = !attempt.blocksMember() && run.absenceWait().shouldWait(progress, seen);
         var isInVain = run.absenceWait().isInVain() && clearSince.isEmpty();
-if (awaitsReturn || (timer.hasTimeLeft() && !isInVain)) {
+        if (awaitsReturn || (timer.hasTimeLeft() && !isInVain)) {
             return new Poll(timer.nextPause());
         }
         var doubt = "I cannot tell whether " + mark + " happened: " + why + ".";

@@ -67,7 +67,8 @@ final class FaultDiagnoser {
         }
         var advice = valid.get().advice();
         var ofSnapshots = poll.findings().stream().filter(Findings::isAboutSnapshots);
-        return advice.withFindings(Stream.concat(advice.findings().stream(), ofSnapshots).toList());
+        return advice.withFindings(
+                Stream.concat(advice.findings().stream(), ofSnapshots).toList());
     }
 
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.

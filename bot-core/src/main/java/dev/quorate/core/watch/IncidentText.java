@@ -1,8 +1,5 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.advice.Advice;
-import dev.quorate.core.detect.pod.EmptyPodHolds;
-
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.EndpointView;
@@ -104,8 +101,8 @@ final class IncidentText {
                         || (finding.matters() && IncidentTopic.of(finding).isAboutData()))
                 .toList();
         var rows = new ArrayList<>(List.of(Report.Row.headline(StatusHeadline.of(poll.seen(), poll.findings()))));
-        
-certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
+
+        certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
         var down = poll.unavailableHosts();
         var access = new ClientAccess(poll.seen());
         poll.seen()

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -76,6 +79,37 @@ class AdvisorTest {
                                 .nextStep())
                         .commands())
                 .containsExactly(START);
+    }
+
+    @Test
+    void a_critical_finding_whose_cures_are_all_refused_still_has_a_next_step() {
+        refused.put(RECOVER, Remedy.diagnose());
+        var finding =
+                CODE.on(HOST, "It is down.").curedBy(Remedy.ofCommand(RECOVER).cures());
+
+        assertThat(advisor.adviseOn(List.of(finding)).nextStep()).isEmpty();
+        assertThat(advisor.adviseOn(List.of(finding.as(Severity.CRITICAL))).nextStep())
+                .extracting(Cure::words)
+                .satisfiesExactly(
+                        work -> assertThat(work).containsSubsequence("It is unsafe.", "Delete nothing.", "by hand"),
+                        again -> assertThat(again).contains("check again"));
+    }
+
+    @Test
+    void without_a_cure_the_next_step_is_the_host_that_the_bot_cannot_see() {
+        var seen = Scene.of(3)
+                .silent(2)
+                .silent(3)
+                .host(2, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", ""))
+                .state();
+        var finding = CODE.on(HOST, "It is down.").as(Severity.CRITICAL);
+
+        assertThat(new Advisor(Planner.NONE, seen)
+                        .adviseOn(List.of(finding))
+                        .nextStep()
+                        .getFirst()
+                        .words())
+                .contains("I must first see 10.0.1.2");
     }
 
     @Test

@@ -149,9 +149,8 @@ final class DataCausesTest {
 
         assertThat(FindingText.advice(Findings.detect(scene.state()).getFirst()))
                 .containsSubsequence(
-                        "`stop member 10.0.1.1`",
-                        "On 10.0.1.1, move that data aside",
-                        "member.",
+                        "The damaged data on 10.0.1.1 may be newer",
+                        "keeps that data as a backup",
                         "`recover cluster from 10.0.1.3`")
                 .doesNotContain("restore");
     }

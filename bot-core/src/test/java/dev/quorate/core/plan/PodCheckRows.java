@@ -76,6 +76,19 @@ final class PodCheckRows {
         var withPart = held(true, ENDED, helper(RUNS)).host(2, host -> host.entries.add(".snapshot.db.x.part"));
         return Stream.of(
                 Arguments.of("hold set", new PodCheck.HoldSet(POD), held(false, RUNS), "holds", "cannot start"),
+                Arguments.of(
+                        "locked",
+                        new PodCheck.VolumeLocked(POD, true),
+                        held(true, ENDED, helper(RUNS))
+                                .host(2, host -> host.entries.add(HostView.DataDirectory.START_LOCK)),
+                        "holds",
+                        "is locked"),
+                Arguments.of(
+                        "not locked",
+                        new PodCheck.VolumeLocked(POD, true),
+                        held(true, ENDED, helper(RUNS)),
+                        "not",
+                        "is not locked"),
                 Arguments.of("no hold", new PodCheck.HoldSet(POD), usual("old", RUNS), "not", "runs"),
                 Arguments.of("tool done", completed, held(true, ENDED, helper(succeeded)), "holds", "has succeeded"),
                 Arguments.of("tool runs", completed, held(true, ENDED, helper(RUNS)), "not", "runs"),

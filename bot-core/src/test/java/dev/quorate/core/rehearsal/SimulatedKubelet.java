@@ -1,7 +1,6 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.HostView;
-
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.plan.Action;
@@ -267,7 +266,10 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
             return Optional.of("flag provided but not defined: -no-such-flag");
         }
         if (replica.host.dataDirEntries.contains(HostView.DataDirectory.START_LOCK)) {
-            return Optional.of(data.isPresent() ? "invalid datadir; both member and proxy directories exist" : "panic: v2 http proxy has already been deprecated in 3.6");
+            return Optional.of(
+                    data.isPresent()
+                            ? "invalid datadir; both member and proxy directories exist"
+                            : "panic: v2 http proxy has already been deprecated in 3.6");
         }
         return data.filter(replica.damagedLogs::contains)
                 .map(_ -> "proto: integer overflow")

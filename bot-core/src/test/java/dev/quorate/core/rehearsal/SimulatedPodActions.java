@@ -1,7 +1,6 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.HostView;
-
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Probe;
@@ -27,7 +26,11 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             return refuse(FORBIDDEN);
         }
         if (action instanceof PodAction change) {
-            return set.admitsChanges || change instanceof PodAction.DiscardSnapshot || change instanceof PodAction.LockVolume ? change(change) : refuse(DENIED);
+            return set.admitsChanges
+                            || change instanceof PodAction.DiscardSnapshot
+                            || change instanceof PodAction.LockVolume
+                    ? change(change)
+                    : refuse(DENIED);
         }
         return inHelper(replica.pod.filter(pod -> pod.deleted.isEmpty()), pod -> changeData(pod, action));
     }
@@ -37,7 +40,9 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         if (pod.filter(one -> !one.ephemerals.isEmpty()).isEmpty()) {
             return refuseOtherPod();
         }
-        if (pod.orElseThrow().ephemerals.getLast().run.isEmpty() && !pod.orElseThrow().hasRunningHelper() && replica.nodeLost.isEmpty()) {
+        if (pod.orElseThrow().ephemerals.getLast().run.isEmpty()
+                && !pod.orElseThrow().hasRunningHelper()
+                && replica.nodeLost.isEmpty()) {
             return new CallOutcome.NotNow("the helper of " + replica.name() + " has not started yet");
         }
         return new SimulatedPodView(set, replica).isVolumeInReach()
@@ -123,19 +128,21 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
             case PodAction.RunRestoreTool run ->
                 live.map(pod -> add(pod, run.container(), run)).orElseGet(this::refuseOtherPod);
             case PodAction.DiscardSnapshot(_, var restore) -> inHelper(live, _ -> discard(restore));
-            case PodAction.LockVolume lock -> inHelper(live, pod -> pod.held.isPresent() ? setLock(lock.isLocked()) : refuse("it is not held"));
-case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
+            case PodAction.LockVolume lock ->
+                inHelper(live, pod -> pod.held.isPresent() ? setLock(lock.isLocked()) : refuse("it is not held"));
+            case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);
             case PodAction.RecreatePod _
             when live.filter(pod -> pod.held.isEmpty()).isPresent() -> refuse("it is not held");
             case PodAction.RecreatePod _ -> {
-live.filter(SimulatedPod::hasRunningHelper).ifPresent(_ -> setLock(false));
+                live.filter(SimulatedPod::hasRunningHelper).ifPresent(_ -> setLock(false));
                 marked.ifPresent(pod -> pod.delete(now));
                 yield DONE;
             }
             case PodAction.ReleasePod _ -> {
-live.filter(pod -> pod.held.isPresent() && pod.hasRunningHelper()).ifPresent(_ -> setLock(false));
+                live.filter(pod -> pod.held.isPresent() && pod.hasRunningHelper())
+                        .ifPresent(_ -> setLock(false));
                 marked.filter(pod -> pod.held.isPresent()).ifPresent(pod -> pod.delete(now));
                 yield DONE;
             }
@@ -147,7 +154,11 @@ live.filter(pod -> pod.held.isPresent() && pod.hasRunningHelper()).ifPresent(_ -
         var pod = replica.pod
                 .filter(one -> one.deleted.isEmpty() && add.podUid().stream().allMatch(one.uid::equals))
                 .orElse(null);
-        return pod == null ? refuseOtherPod() : nameNextAttempt(pod, add.pod().helper()).map(name -> add(pod, name, add)).orElse(DONE);
+        return pod == null
+                ? refuseOtherPod()
+                : nameNextAttempt(pod, add.pod().helper())
+                        .map(name -> add(pod, name, add))
+                        .orElse(DONE);
     }
 
     private CallOutcome hold(SimulatedPod pod) {
@@ -155,7 +166,7 @@ live.filter(pod -> pod.held.isPresent() && pod.hasRunningHelper()).ifPresent(_ -
         return DONE;
     }
 
-private CallOutcome setLock(boolean isLocked) {
+    private CallOutcome setLock(boolean isLocked) {
         if (isLocked) {
             replica.host.dataDirEntries.add(HostView.DataDirectory.START_LOCK);
         } else {
@@ -165,16 +176,22 @@ private CallOutcome setLock(boolean isLocked) {
     }
 
     private CallOutcome start(SimulatedPod pod, PodAction.StartInPod start) {
-        return nameNextAttempt(pod, start.container()).map(name -> whenStopped(pod, () -> {
-            setLock(false);
-            return add(pod, name, start);
-        })).orElse(DONE);
+        return nameNextAttempt(pod, start.container())
+                .map(name -> whenStopped(pod, () -> {
+                    setLock(false);
+                    return add(pod, name, start);
+                }))
+                .orElse(DONE);
     }
 
     /// Empty while an earlier one has not ended.
     private static Optional<String> nameNextAttempt(SimulatedPod pod, String container) {
-        var earlier = pod.ephemerals.stream().filter(one -> one.name.startsWith(container)).toList();
-        return earlier.stream().allMatch(one -> one.toFacts().hasEnded()) ? Optional.of(container + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1))) : Optional.empty();
+        var earlier = pod.ephemerals.stream()
+                .filter(one -> one.name.startsWith(container))
+                .toList();
+        return earlier.stream().allMatch(one -> one.toFacts().hasEnded())
+                ? Optional.of(container + (earlier.isEmpty() ? "" : "-" + (earlier.size() + 1)))
+                : Optional.empty();
     }
 
     private CallOutcome add(SimulatedPod pod, String container, PodAction origin) {

@@ -117,7 +117,7 @@ final class SimulatedPodController {
     void createPod(SimulatedReplica replica, Instant now) {
         if (replica.isClaimDeleted) {
             replica.replaceClaim(retainsVolumes);
-replica.claimCreated = now;
+            replica.claimCreated = now;
         }
         var revision = replica.ordinal >= partition ? updateRevision : currentRevision;
         replica.pod = Optional.of(new SimulatedPod(replica.nextPodUid(), revision, now, now.plus(SETUP)));

@@ -101,7 +101,12 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
 
     private PodFacts podFacts() {
         var claim = new PodFacts.Claim(
-                claimName(), replica.claimUid(), "Bound", Optional.of(replica.volume()), replica.isClaimDeleted, Optional.of(replica.claimCreated));
+                claimName(),
+                replica.claimUid(),
+                "Bound",
+                Optional.of(replica.volume()),
+                replica.isClaimDeleted,
+                Optional.of(replica.claimCreated));
         var repair = new PodRepairFacts(
                 Optional.of(HELPER_IMAGE).filter(_ -> set.hasRepairRole),
                 Optional.of(set.image()),

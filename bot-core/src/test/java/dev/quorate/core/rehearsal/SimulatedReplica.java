@@ -32,7 +32,7 @@ final class SimulatedReplica {
     Optional<Instant> nodeLost = Optional.empty();
     Instant podGone = Instant.EPOCH;
     Instant claimCreated = Instant.EPOCH;
-boolean isClaimDeleted;
+    boolean isClaimDeleted;
 
     private int claims = 1;
     private int pods;

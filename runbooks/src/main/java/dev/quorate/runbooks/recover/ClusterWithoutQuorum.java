@@ -116,7 +116,8 @@ public final class ClusterWithoutQuorum {
                 && seen.data(address)
                         .filter(data -> data.wal().isEmpty()
                                 && data.entries().stream().anyMatch(FileTimestamp::isSetAsideEntry))
-                        .isPresent();
+                        .isPresent()
+                && !survey.offersBackupOn(address);
     }
 
     /// Names the endpoints that do not count as members, and the logs that do not count as survivors.

@@ -1,12 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.AsideCopy;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -92,14 +91,20 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
     private long databaseBytes() {
-        return chosen.backup().flatMap(AsideCopy::database).map(DatabaseEnd::bytes).orElseGet(() -> DiskSpace.databaseIn(chosen.place().facts().memberBytes()));
+        return chosen.backup()
+                .flatMap(AsideCopy::database)
+                .map(DatabaseEnd::bytes)
+                .orElseGet(() -> DiskSpace.databaseIn(chosen.place().facts().memberBytes()));
     }
 
     private Plan plan(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
         var steps = new ArrayList<>(stopSteps());
-        chosen.place().asHost().filter(_ -> chosen.backup().isEmpty()).ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
+        chosen.place()
+                .asHost()
+                .filter(_ -> chosen.backup().isEmpty())
+                .ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
         steps.add(lone.copyDataStep());
         if (isEtcd2()) {
@@ -108,14 +113,18 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                     host, cluster.fileSuffix(), chosen.place().stoppedCheck(), Risk.DISASTER));
         }
         steps.addAll(volumes().holdLostPods());
-if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
+        if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
             steps.add(lone.commitWalStep());
         }
         steps.addAll(lone.startSteps());
-findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
+        findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
         steps.addAll(rejoin.steps(joinings, hostsToDisable()));
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + chosen.backup().map(BotCommand::recover).map(BotCommand::object).orElse(chosenHost().value()),
+                "recover cluster " + ask.cluster() + " from "
+                        + chosen.backup()
+                                .map(BotCommand::recover)
+                                .map(BotCommand::object)
+                                .orElse(chosenHost().value()),
                 ask,
                 chosen.log().cluster(),
                 knownVersion().describe(),
@@ -123,7 +132,8 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeatsWith(chosen),
                 all.stream().map(Launcher::focus).toList(),
-                remarks(steps), volumes().secure(steps));
+                remarks(steps),
+                volumes().secure(steps));
     }
 
     private List<Step> stopSteps() {
@@ -140,13 +150,21 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
 
     /// For a moment its data directory is empty, and a boot would start etcd with that.
     private Optional<EtcdHost> findBackupHostToDisable() {
-        return chosen.place().asHost().filter(host -> chosen.backup().isPresent() && host.unit().startsAtBoot() && !host.launcher().startsOnlyIfEnabled());
+        return chosen.place()
+                .asHost()
+                .filter(host -> chosen.backup().isPresent()
+                        && host.unit().startsAtBoot()
+                        && !host.launcher().startsOnlyIfEnabled());
     }
 
     /// The hosts whose data would keep the start gate shut. People give it up by approving the card.
     private List<Launcher> displacedHosts() {
-        var displaced = chosen.backup().map(cluster.survey()::listDisplacedBy).orElseGet(() -> cluster.survey().listDisplacedBy(chosenHost()));
-        return otherHosts().stream().filter(place -> displaced.contains(place.address())).toList();
+        var displaced = chosen.backup()
+                .map(cluster.survey()::listDisplacedBy)
+                .orElseGet(() -> cluster.survey().listDisplacedBy(chosenHost()));
+        return otherHosts().stream()
+                .filter(place -> displaced.contains(place.address()))
+                .toList();
     }
 
     private Optional<SplitBrainRecovery> findSplitRecovery() {
@@ -189,9 +207,14 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
         } else {
             steps.addAll(volumes().verifySource(chosen));
         }
-        displacedHosts().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+        displacedHosts()
+                .forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         // The check compares revisions. What the other side of a break loses is on the card.
-        var rivals = cluster.survivors().stream().filter(one -> !one.isAcrossBreakFrom(chosen) && !displacedHosts().contains(one.place())).map(SurvivingMember::address).toList();
+        var rivals = cluster.survivors().stream()
+                .filter(one ->
+                        !one.isAcrossBreakFrom(chosen) && !displacedHosts().contains(one.place()))
+                .map(SurvivingMember::address)
+                .toList();
         steps.addAll(compareSteps(rivals));
         steps.addAll(spaceSteps());
         return steps;
@@ -288,7 +311,12 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
         var remarks = new Remarks.Builder();
 
         remarks.add(chosen.backup().isPresent() ? BackupRecovery.describe(chosen, cluster.seen()) : describeLoss());
-        displacedHosts().forEach(place -> remarks.add(Remark.Kind.DATA_RISK, "This plan gives up the data on " + place.address() + ", which may have writes that the recovered cluster will lack. It is moved aside, not deleted."));
+        displacedHosts()
+                .forEach(place -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        "This plan gives up the data on " + place.address()
+                                + ", which may have writes that the recovered cluster will lack. It is moved"
+                                + " aside, not deleted."));
         new V2Backups(cluster.seen())
                 .findRestoredOn(chosenHost())
                 .filter(_ ->
@@ -299,7 +327,10 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
                                 + ". The cluster gets its id, " + chosen.log().cluster() + "."));
         remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)
-                .orElseGet(() -> new Remarks(cluster.survivors().isEmpty() ? List.of() : List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
+                .orElseGet(() -> new Remarks(
+                        cluster.survivors().isEmpty()
+                                ? List.of()
+                                : List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
         if (chosen.isLearner(cluster.seen())) {
             remarks.add(chosenHost() + " is a learner, and etcd cannot start a learner alone."
                     + " So I first make it a voter by adding an entry to its write-ahead log.");
@@ -317,7 +348,7 @@ findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresen
             warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
         volumes().warnOfEmptyCluster().ifPresent(remarks::add);
-remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
+        remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
         findStaleMajority().map(StaleMajority::warning).ifPresent(remarks::add);
@@ -360,8 +391,12 @@ remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
     /// A lower revision does not mean that the chosen member has all of the other's writes.
     private List<String> warnOfOtherHistories() {
         return cluster.survivors().stream()
-                .filter(one -> !one.equals(chosen) && !one.isEmpty() && !displacedHosts().contains(one.place()))
-                .filter(one -> one.hasLaterHistory(chosen) || one.beginsUnlike(chosen, cluster.seen()) || one.isAcrossBreakFrom(chosen)
+                .filter(one -> !one.equals(chosen)
+                        && !one.isEmpty()
+                        && !displacedHosts().contains(one.place()))
+                .filter(one -> one.hasLaterHistory(chosen)
+                        || one.beginsUnlike(chosen, cluster.seen())
+                        || one.isAcrossBreakFrom(chosen)
                         || one.isUnread()
                         || (chosen.isUnread()
                                 && cluster.seen()
@@ -404,7 +439,9 @@ remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
     private Optional<String> jointStartWarning() {
         var whole =
                 cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
-        return whole > 1 && chosen.backup().isEmpty() && !cluster.isStatefulSet()
+        return whole > 1
+                        && chosen.backup().isEmpty()
+                        && !cluster.isStatefulSet()
                         && !cluster.hasSplitBrain()
                         && cluster.voters().isEmpty()
                         && !cluster.wouldOutvoteNewestData(cluster.survivors())

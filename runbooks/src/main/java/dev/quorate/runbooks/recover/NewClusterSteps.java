@@ -29,7 +29,6 @@ import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.PodRestoreSteps;

@@ -67,7 +67,9 @@ public final class RecoverCluster extends BuiltInRunbook {
         return seen.health() instanceof ClusterHealth.Clear health
                 ? new LeftoverCleanupPlanner(ask, seen)
                         .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
-                        .or(() -> StaleMajority.find(ask, cluster).filter(_ -> !BackupRecovery.isAskedFor(ask)).map(_ -> planFor(ask, cluster, refusals)))
+                        .or(() -> StaleMajority.find(ask, cluster)
+                                .filter(_ -> !BackupRecovery.isAskedFor(ask))
+                                .map(_ -> planFor(ask, cluster, refusals)))
                         .orElseGet(() -> refuseWithQuorum(ask, cluster, health, refusals))
                 : refusals.refuseUnclearCluster(seen);
     }
@@ -140,7 +142,11 @@ public final class RecoverCluster extends BuiltInRunbook {
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         if (BackupRecovery.isAskedFor(ask)) {
-            return cluster.usableHosts().stream().filter(place -> place.address().equals(host) && !cluster.hasSplitBrain()).findFirst().map(place -> new BackupRecovery(ask, cluster, refusals, place).plan()).orElseGet(() -> refusals.refuseUnclearCluster(cluster.seen()));
+            return cluster.usableHosts().stream()
+                    .filter(place -> place.address().equals(host) && !cluster.hasSplitBrain())
+                    .findFirst()
+                    .map(place -> new BackupRecovery(ask, cluster, refusals, place).plan())
+                    .orElseGet(() -> refusals.refuseUnclearCluster(cluster.seen()));
         }
         var survivors = cluster.survivors();
         var chosen = SurvivingMember.findAt(host, survivors);
@@ -206,7 +212,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         if (!cluster.survey().listDisplacedBy(chosen.address()).isEmpty()) {
             return planForceNewCluster(ask, cluster, refusals, chosen);
         }
-        var whole = survivors.stream().filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
+        var whole = survivors.stream()
+                .filter(one -> !one.isCrashing() && !one.wasRemoved(cluster.seen()))
                 .filter(one -> !BlockingFindings.isRejectedByPeer(one.address(), cluster.seen()))
                 .filter(one -> !BlockingFindings.hasUnusableData(one.address(), cluster.seen()))
                 .toList();
@@ -281,7 +288,8 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Planned planForceNewCluster(
             Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
         var displaced = cluster.survey().listDisplacedBy(chosen.address());
-        var others = cluster.survivors().stream().filter(one -> !one.address().equals(chosen.address()) && !displaced.contains(one.address()))
+        var others = cluster.survivors().stream()
+                .filter(one -> !one.address().equals(chosen.address()) && !displaced.contains(one.address()))
                 .filter(one -> one.dataExtent().isPresent())
                 .toList();
         if (chosen.dataExtent().isEmpty() && !others.isEmpty() && !chosen.isUnread()) {

@@ -1,20 +1,18 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.finding.Cure;
-import java.util.stream.Stream;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.KeyPattern;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.RebuildObstacles;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -24,6 +22,7 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The reasons to refuse any work on a cluster without quorum: a member may be alive where the bot cannot see it.
 record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
@@ -101,7 +100,8 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
         for (var host : cluster.memberHosts()) {
             var owner = cluster.seen().facts(host).map(HostView.Facts::owner);
             if (owner.orElse(null) instanceof HostView.Foreign(var manager)) {
-                return Optional.of(offerKeysFirst(refusals.foreignWithoutQuorum(host, manager, cluster.memberHosts().size())));
+                return Optional.of(offerKeysFirst(refusals.foreignWithoutQuorum(
+                        host, manager, cluster.memberHosts().size())));
             }
         }
         return Optional.empty();
@@ -113,9 +113,16 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
         if (lost.isEmpty()) {
             return refusal;
         }
-        var keys = new Cure.Command("I can write the missing keys back instead. That needs no restart, and overwrites nothing.", BotCommand.restoreKeys(KeyPattern.ALL, lost.getFirst().command().object()));
-        var cures = refusal.remedy().cures().stream().map(cure -> cure.withPrefix("Or restore the whole cluster yourself. "));
-        return new Refusal(refusal.code(), refusal.what(), refusal.why(), Remedy.of(Stream.concat(Stream.of(keys), cures).toList()));
+        var keys = new Cure.Command(
+                "I can write the missing keys back instead. That needs no restart, and overwrites nothing.",
+                BotCommand.restoreKeys(KeyPattern.ALL, lost.getFirst().command().object()));
+        var cures = refusal.remedy().cures().stream()
+                .map(cure -> cure.withPrefix("Or restore the whole cluster yourself. "));
+        return new Refusal(
+                refusal.code(),
+                refusal.what(),
+                refusal.why(),
+                Remedy.of(Stream.concat(Stream.of(keys), cures).toList()));
     }
 
     private Optional<Refusal> checkUnits() {

@@ -61,7 +61,7 @@ record RejoinPlanner(
     }
 
     /// `disabled` are the hosts that are to start etcd at boot again.
-    List<Step> steps(List<JoinSteps> joinings,  List<Launcher> disabled) {
+    List<Step> steps(List<JoinSteps> joinings, List<Launcher> disabled) {
         // With a password, Bitnami's script restarts etcd, and a learner that starts just then would exit.
         var steps = new ArrayList<>(first.awaitClients());
         var voters = 1;
@@ -71,9 +71,7 @@ record RejoinPlanner(
                     .map(HostSteps::enableUnit)
                     .ifPresent(steps::add);
             steps.addAll(
-                    voters == 1 && !version.hasLearners()
-                            ? joining.joinAsSecondVoter(log.member())
-                            : joining.rejoin());
+                    voters == 1 && !version.hasLearners() ? joining.joinAsSecondVoter(log.member()) : joining.rejoin());
             steps.add(VerifySteps.allRecovered(ask, ++voters));
             steps.addAll(joining.cleanUpSteps());
             enabling.filter(host -> !host.launcher().startsOnlyIfEnabled())

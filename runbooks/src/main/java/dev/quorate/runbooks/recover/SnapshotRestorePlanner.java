@@ -102,7 +102,8 @@ record SnapshotRestorePlanner(
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
                 cluster.usableHosts().stream().map(Launcher::focus).toList(),
-                remarks(newCluster, genesis), volumes.secure(steps));
+                remarks(newCluster, genesis),
+                volumes.secure(steps));
     }
 
     private List<Step> stopSteps(NewClusterSteps newCluster) {

@@ -1,8 +1,7 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.AsideCopy;
-
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -77,7 +76,9 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
 
     /// The database of a member that does not answer.
     Optional<DatabaseEnd> database() {
-        return backup.isPresent() ? backup.get().database() : place.host().data().flatMap(HostView.DataDirectory::database);
+        return backup.isPresent()
+                ? backup.get().database()
+                : place.host().data().flatMap(HostView.DataDirectory::database);
     }
 
     Optional<DataExtent> dataExtent() {
@@ -176,12 +177,18 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     private Optional<DataTimes> dataTimes() {
-        return place.host().data().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy() && backup.isEmpty());
+        return place.host()
+                .data()
+                .flatMap(HostView.DataDirectory::times)
+                .filter(times -> !times.isOfACopy() && backup.isEmpty());
     }
 
     /// Whether its first keys are not those of the cluster, as after a start with an empty directory.
     boolean beginsUnlike(SurvivingMember other, ClusterState seen) {
-        return database().filter(own -> own.contradicts(seen.lineage().oldestKeys(), other.database().stream().toList())).isPresent();
+        return database()
+                .filter(own -> own.contradicts(
+                        seen.lineage().oldestKeys(), other.database().stream().toList()))
+                .isPresent();
     }
 
     boolean isAcrossBreakFrom(SurvivingMember other) {

@@ -1,11 +1,7 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Amounts;
-
-import java.util.ArrayList;
-import dev.quorate.core.plan.PodAction;
-
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -15,6 +11,7 @@ import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
@@ -22,6 +19,7 @@ import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -111,7 +109,8 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
     List<Step> secure(List<Step> steps) {
         var all = new ArrayList<Step>();
         for (var step : steps) {
-            var pod = pods().filter(one -> step.effects().host().equals(Optional.of(one.address()))).findFirst();
+            var pod = pods().filter(one -> step.effects().host().equals(Optional.of(one.address())))
+                    .findFirst();
             all.add(pod.map(one -> one.withVolumeAccessForUndo(step)).orElse(step));
             if (pod.isPresent() && step.action() instanceof PodAction.HoldPod) {
                 all.add(pod.get().withVolumeAccessForUndo(pod.get().lockVolume()));
@@ -135,17 +134,29 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
 
     /// Pods with new claims count as empty, but a majority of them may have served between two observations.
     Optional<Remark> warnOfEmptyCluster() {
-        var empty = pods().filter(one -> one.pod().isEmptyByClaim() && one.pod().hasRun()).map(Launcher::address).toList();
-        return 2 * empty.size() > cluster.voterCount() ? Optional.of(Remark.of(Remark.Kind.DATA_RISK, Amounts.list(empty) + " may have served clients as an empty cluster. That data is neither used nor deleted.")) : Optional.empty();
+        var empty = pods().filter(one -> one.pod().isEmptyByClaim() && one.pod().hasRun())
+                .map(Launcher::address)
+                .toList();
+        return 2 * empty.size() > cluster.voterCount()
+                ? Optional.of(Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        Amounts.list(empty)
+                                + " may have served clients as an empty cluster. That data is neither used nor"
+                                + " deleted."))
+                : Optional.empty();
     }
 
     Remarks remarks() {
         var remarks = new Remarks.Builder();
         pods().limit(1).map(Launcher::remarks).forEach(remarks::addAll);
         if (cluster.isStatefulSet()) {
-            remarks.add(Remark.Kind.DETAIL, "A file named `proxy` in each data directory keeps etcd from starting, even in a new pod. It stays until a plan starts etcd there.");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "A file named `proxy` in each data directory keeps etcd from starting, even in a new pod. It stays"
+                            + " until a plan starts etcd there.");
         }
-        lostPods().forEach(pod -> remarks.add(
+        lostPods()
+                .forEach(pod -> remarks.add(
                         Remark.Kind.AFTERWARDS,
                         pod.address() + " stays held until its pod is deleted. To make it a member again, ask "
                                 + BotCommand.replace(pod.address()) + "."));

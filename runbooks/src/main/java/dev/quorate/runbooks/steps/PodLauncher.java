@@ -166,9 +166,18 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     /// Keeps etcd from starting in a pod that takes the place of the held one, with old data or with none. A pod
     /// that was down keeps the lock for as long as its hold.
     public Step lockVolume() {
-        var unlock = new Undo.By("lift the start lock on the volume of " + pod.name(), List.of(new PodAction.LockVolume(target(), pod.dataDirectory(), false)), new PodCheck.VolumeLocked(target(), false));
+        var unlock = new Undo.By(
+                "lift the start lock on the volume of " + pod.name(),
+                List.of(new PodAction.LockVolume(target(), pod.dataDirectory(), false)),
+                new PodCheck.VolumeLocked(target(), false));
         var lock = new PodAction.LockVolume(target(), pod.dataDirectory(), true);
-        return forRebuild(newStep("Lock the start of etcd on " + address(), stoppedCheck(), lock, new PodCheck.VolumeLocked(target(), true), 30)).withUndo(pod.host().isUp() ? unlock : new Undo.NotNeeded());
+        return forRebuild(newStep(
+                        "Lock the start of etcd on " + address(),
+                        stoppedCheck(),
+                        lock,
+                        new PodCheck.VolumeLocked(target(), true),
+                        30))
+                .withUndo(pod.host().isUp() ? unlock : new Undo.NotNeeded());
     }
 
     /// Lets the undo of this step work after a reboot of the node, and in a new pod on the same volume. Neither has a
@@ -181,10 +190,12 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         var first = actions.getFirst();
         if (first.replacesData() || first instanceof PodAction.LockVolume) {
             all.addFirst(new PodAction.HoldPod(target(), Optional.empty()));
-        } else if (!(first instanceof PodAction.DiscardSnapshot || (first instanceof PodAction.ReleasePod && !pod.host().isUp()))) {
+        } else if (!(first instanceof PodAction.DiscardSnapshot
+                || (first instanceof PodAction.ReleasePod && !pod.host().isUp()))) {
             return step;
         }
-        all.addFirst(new PodAction.AddShellContainer(target(), Optional.empty(), pod.facts().repair().helperImage().orElseThrow()));
+        all.addFirst(new PodAction.AddShellContainer(
+                target(), Optional.empty(), pod.facts().repair().helperImage().orElseThrow()));
         return step.withUndo(new Undo.By(words, all, undone));
     }
 

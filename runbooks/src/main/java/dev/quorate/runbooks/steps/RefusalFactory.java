@@ -205,7 +205,11 @@ public record RefusalFactory(String what) {
                 at,
                 manager,
                 Distribution::recovering,
-                (hosts == 1 ? "First copy etcd's data on " + at + " to a safe place." : "First copy etcd's data on every host to a safe place, and find out which host has the newest data.") + " Then use the tool that set up this etcd, or work by hand."
+                (hosts == 1
+                                ? "First copy etcd's data on " + at + " to a safe place."
+                                : "First copy etcd's data on every host to a safe place, and find out which host has"
+                                        + " the newest data.")
+                        + " Then use the tool that set up this etcd, or work by hand."
                         + " etcd's guide \"Disaster recovery\" has the steps.");
     }
 

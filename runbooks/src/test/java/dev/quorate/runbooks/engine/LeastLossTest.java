@@ -44,7 +44,7 @@ class LeastLossTest {
 
     @Test
     void the_last_copy_on_a_host_that_never_became_a_voter_can_be_recovered_as_advised() throws InterruptedException {
-        var spare = new Address("10.0.1.4");
+
         try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             var plan = bot.plan("add member node4 at 10.0.1.4");
             bot.interceptor.before("Start", () -> {
@@ -60,17 +60,12 @@ class LeastLossTest {
 
             var answer = bot.answer("alice", "diagnose");
             assertThat(answer)
-                    .containsSubsequence(
-                            "move the backup into place",
-                            "Add it to the cluster's `endpoints`",
-                            "recover cluster from 10.0.1.4");
+                    .containsSubsequence("Add it to the cluster's `endpoints`", "recover cluster from 10.0.1.4 backup");
 
-            var suffix = answer.replaceFirst("(?s).*?/member\\.(\\S+-joined) .*", "$1");
-            var _ = bot.cluster.execute(new Action.PutBack(spare, "/var/lib/etcd2", suffix), Duration.ZERO);
             bot.entries = ports -> List.of(
                     withEndpoint(ports, Url.parse("http://10.0.1.4:2379").orElseThrow()));
             bot.dieAndReturn();
-            bot.runs("recover cluster from 10.0.1.4");
+            bot.runs(answer.lines().toList().getLast().strip());
             assertThat(bot.awaits(RunState.DONE).text()).contains("4 of 4 members up", "hold the same data");
         }
     }
@@ -97,7 +92,7 @@ class LeastLossTest {
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer.contains("move the backup into place")).as(answer).isEqualTo(isAdvised);
+            assertThat(answer.contains(" backup member." + suffix)).as(answer).isEqualTo(isAdvised);
             assertThat(answer)
                     .contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"))
                     .doesNotContain("`endpoints`");

@@ -97,7 +97,9 @@ final class OffersTest {
         room.cluster.wipeMemberData(3);
 
         assertThat(room.reply("bob", "diagnose").text()).contains("recover cluster from");
-        for (var words : List.of("xyzzy", "help", "explain resources")) {
+        assertThat(room.reply("bob", "explain resources").text())
+                .containsSubsequence("The quorum cannot return by itself", "will be lost", "recover cluster from");
+        for (var words : List.of("xyzzy", "help")) {
             assertThat(room.reply("bob", words).text()).contains("`diagnose`").doesNotContain("recover cluster from");
         }
     }

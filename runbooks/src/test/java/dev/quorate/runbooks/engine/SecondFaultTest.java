@@ -128,8 +128,7 @@ class SecondFaultTest {
     void neither_does_a_resume_or_a_retry() throws InterruptedException {
         staleBesideEmpty();
 
-        assertThat(orders("resume", RunState.NEEDS_PERSON))
-                .contains("I did not start etcd on 10.0.1.1", "`abort ");
+        assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("I did not start etcd on 10.0.1.1", "`abort ");
         assertThat(orders("retry", RunState.NEEDS_PERSON)).contains("I did not start etcd on 10.0.1.1");
         assertThat(machines.served()).isEmpty();
     }

@@ -15,7 +15,7 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     private static final Pattern LONE_START =
             Pattern.compile("Writes that never reached (etcd-\\d|\\S+)\\S* will be lost");
     private static final Pattern BACKUP = Pattern.compile("goes on from the backup \\S*/(\\S+) on (etcd-\\d|[\\d.]+)");
-private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
+    private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
     private static final Pattern GIVEN_UP = Pattern.compile(
             "only cut off by the network.* discards|That data is neither used nor deleted|This plan gives up the data"
                     + " on");
@@ -33,12 +33,16 @@ private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in th
         if (says(RESTORE)) {
             return lost.minus(inEverySnapshot);
         }
-        var backup = remarks.stream().flatMap(remark -> BACKUP.matcher(remark).results()).findFirst();
+        var backup = remarks.stream()
+                .flatMap(remark -> BACKUP.matcher(remark).results())
+                .findFirst();
         if (backup.isPresent()) {
             var host = backup.get().group(2);
             return lost.minus(keptByRecovery(host, host + " " + backup.get().group(1)));
         }
-        return findSurvivor().map(host -> lost.minus(keptByRecovery(host, host + LIVE))).orElse(Writes.NONE);
+        return findSurvivor()
+                .map(host -> lost.minus(keptByRecovery(host, host + LIVE)))
+                .orElse(Writes.NONE);
     }
 
     /// Whether it is a restore or a recovery.
@@ -80,13 +84,17 @@ private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in th
                 .findFirst();
     }
 
-/// Every recovery warns of writes that never reached its source. That does not cover what another member holds,
+    /// Every recovery warns of writes that never reached its source. That does not cover what another member holds,
     /// unless the card also says that this member's data is given up.
     private Writes keptByRecovery(String survivor, String source) {
-        return atApproval.disks().entrySet().stream().filter(disk -> {
-            var host = disk.getKey().replace(LIVE, "");
-            return disk.getKey().equals(source) || (disk.getKey().endsWith(LIVE) && !host.equals(survivor) && !givesUp(host));
-        }).map(Map.Entry::getValue).reduce(Writes.NONE, Writes::plus);
+        return atApproval.disks().entrySet().stream()
+                .filter(disk -> {
+                    var host = disk.getKey().replace(LIVE, "");
+                    return disk.getKey().equals(source)
+                            || (disk.getKey().endsWith(LIVE) && !host.equals(survivor) && !givesUp(host));
+                })
+                .map(Map.Entry::getValue)
+                .reduce(Writes.NONE, Writes::plus);
     }
 
     private boolean givesUp(String host) {

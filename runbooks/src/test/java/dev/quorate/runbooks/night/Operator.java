@@ -214,7 +214,8 @@ public final class Operator {
                 .orElse(List.of());
     }
 
-    /// The next step is the last paragraph, after the holds of empty pods in the first. Only the cure of a note stands before the recent events.
+    /// The next step is the last paragraph, after the holds of empty pods in the first. Only the cure of a note stands
+    /// before the recent events.
     static String findNextStep(String answer) {
         var text = CLOSING_EVENTS.matcher(answer).replaceFirst("");
         var last = text.substring(text.lastIndexOf("\n\n") + 1);

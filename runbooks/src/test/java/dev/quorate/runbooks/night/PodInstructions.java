@@ -15,12 +15,12 @@ final class PodInstructions {
 
     /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
     private static final Pattern ANY =
-            Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start)"
-                    + " members? |restart members|free space|move leader to |(?:recover|restore) cluster from |accept data loss"
-                    + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
-                    + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
-                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout|exec) [^`\\n]*)"
-                    + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
+            Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start) members? |restart"
+                    + " members|free space|move leader to |(?:recover|restore) cluster from |accept data"
+                    + " loss|(?:abort|retry|resume) )(?:[^`A-Z\\n"
+                    + "]|(?<=\\d)[TZ])*)(?:`|$)|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))|(?:`|^"
+                    + " +)(?<line>kubectl -n store (?:delete|patch|rollout|exec) [^`\\n"
+                    + "]*)|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
 
     private PodInstructions() {}
 

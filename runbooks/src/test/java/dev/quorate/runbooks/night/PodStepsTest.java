@@ -190,7 +190,12 @@ class PodStepsTest {
         "57000070, a rollout is stuck while the node with the last writes is away",
         "57000178, a rollout is stuck in the survivors, and a pod of the empty cluster runs",
         "58000046, the database of the survivor is damaged after its backup",
-        "58000582, a reboot ends the helper that each undo of a restore needs"
+        "58000582, a reboot ends the helper that each undo of a restore needs",
+        "56000161, the pod of a lone member is deleted between its old and its restored data",
+        "57000202, the only copy of the last writes is a backup beside mixed data",
+        "71400663, a rollout and an eviction strike a recovery",
+        "83700302, two empty pods have served for a moment",
+        "50000267, the only member runs in a temporary container"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

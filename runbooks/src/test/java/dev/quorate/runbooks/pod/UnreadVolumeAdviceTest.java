@@ -196,8 +196,10 @@ class UnreadVolumeAdviceTest {
         assertThat(run(RESTORE + " latest")).contains("etcd-0 has revision 46 in", "-copy");
         abort();
 
-        assertThat(nextStep())
-                .containsSubsequence("kubectl -n store exec etcd-0", "-copy /var/lib/etcd/member", RECOVER);
+        var command = nextStep().lines().toList().getLast().strip();
+        assertThat(command).startsWith(RECOVER + " backup member.").endsWith("-copy");
+        assertThat(run(command)).startsWith("done");
+        assertThat(bot.pods.areAllReady()).isTrue();
     }
 
     @Test

@@ -20,7 +20,6 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.ScenePod;
@@ -31,6 +30,8 @@ import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.LostHistory;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
@@ -168,10 +169,22 @@ final class SurveyTest {
     }
 
     @Test
-    void where_each_member_is_behind_another_no_refusal_leads_in_a_circle() {
-        var refusal = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", diverged()).refusal();
+    void where_each_member_is_behind_another_a_recovery_sets_aside_the_one_that_is_ahead() {
+        var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", diverged()).plan();
 
-        assertThat(refusal.remedy()).isEqualTo(Remedy.diagnose());
+        assertThat(plan.steps())
+                .extracting(Step::title)
+                .containsSubsequence(
+                        "Move the data in /var/lib/etcd2 aside on 10.0.1.2",
+                        "Back up /var/lib/etcd2/member on 10.0.1.1");
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("gives up the data on 10.0.1.2"));
+    }
+
+    @Test
+    void a_member_that_the_way_out_does_not_offer_displaces_nobody() {
+        var refusal = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.3", diverged()).refusal();
+
+        assertThat(refusal.code()).isEqualTo(RefusalCode.DATA_AT_RISK);
     }
 
     private static Scene down(Consumer<SceneHost> first, Consumer<SceneHost> second, Consumer<SceneHost> third) {

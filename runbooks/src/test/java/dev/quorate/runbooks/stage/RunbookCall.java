@@ -19,9 +19,10 @@ import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
     }
 
     public Planned planned() {
-        var words = List.of(line.split(" ", -1)).iterator();
+        var words = new ArrayDeque<>(List.of(line.split(" ", -1)));
         var slots = new HashMap<String, Ask.Argument>();
         runbook.phrase().parts().forEach(part -> read(part, words, slots));
         var planned = runbook.plan(
@@ -64,14 +65,14 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
         return planned;
     }
 
-    private static void read(Phrase.Part part, Iterator<String> words, Map<String, Ask.Argument> slots) {
+    private static void read(Phrase.Part part, Deque<String> words, Map<String, Ask.Argument> slots) {
         switch (part) {
-            case Phrase.Word _ -> words.next();
-            case Phrase.Slot slot -> slots.put(slot.name(), argument(slot, words.next()));
-            case Phrase.Clause(_, var slot) -> {
-                if (words.hasNext()) {
-                    words.next();
-                    slots.put(slot.name(), argument(slot, words.next()));
+            case Phrase.Word _ -> words.remove();
+            case Phrase.Slot slot -> slots.put(slot.name(), argument(slot, words.remove()));
+            case Phrase.Clause(var word, var slot) -> {
+                if (word.equals(words.peek())) {
+                    words.remove();
+                    slots.put(slot.name(), argument(slot, words.remove()));
                 }
             }
         }

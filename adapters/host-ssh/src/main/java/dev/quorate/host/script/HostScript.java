@@ -37,7 +37,7 @@ public enum HostScript {
     CHANGE_OWNER("change/change-owner"),
     CHANGE_CERTIFICATES("change/change-certificates", "read/links", "change/take-aside"),
     LOCK_VOLUME("change/lock-volume"),
-RENAME_DATA("change/rename-data", "read/holders"),
+    RENAME_DATA("change/rename-data", "read/holders"),
     COPY_DATA("change/copy-data", "read/on-data", "read/holders", "change/take-turns"),
     COMMIT_LOG("change/commit-log", "read/on-data"),
     BACK_UP_DATA("change/back-up-data", "read/on-data"),

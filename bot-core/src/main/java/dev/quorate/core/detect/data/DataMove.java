@@ -1,10 +1,7 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.detect.survey.RebuildCommands;
-import java.util.ArrayList;
-
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -13,7 +10,9 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,8 +48,11 @@ public final class DataMove {
             }
             lines.add(focus.moveBackCommand(backup.suffix()));
         });
-        var cures = new ArrayList<>(new StopAdvice(host, seen).before("", "move the backup into place, but do not start etcd. This deletes nothing.", lines));
-        cures.add(new Cure.Command("Then rebuild the cluster from that data. Writes that are not in it will be lost.", new RebuildCommands(seen).recover(host)));
+        var cures = new ArrayList<>(new StopAdvice(host, seen)
+                .before("", "move the backup into place, but do not start etcd. This deletes nothing.", lines));
+        cures.add(new Cure.Command(
+                "Then rebuild the cluster from that data. Writes that are not in it will be lost.",
+                new RebuildCommands(seen).recover(host)));
         return cures;
     }
 

@@ -1,9 +1,5 @@
 package dev.quorate.core.detect.loss;
 
-import java.util.stream.Collectors;
-
-import dev.quorate.core.detect.pod.EmptyPodHolds;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.BotCommand;
@@ -19,6 +15,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Candidate.Condition;
@@ -28,9 +25,9 @@ import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.finding.Cure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Puts the way out that the [Survey] has found into words and commands. It decides nothing.
@@ -88,7 +85,9 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         }
         return switch (rebuild.source().location()) {
             case Location.OnMember member ->
-                List.of(RebuildCommands.offer(describeDisplaced(rebuild.obstacles()) + describeRecovery(member.host(), rebuild.source()), commands().recover(member.host())));
+                List.of(RebuildCommands.offer(
+                        describeDisplaced(rebuild.obstacles()) + describeRecovery(member.host(), rebuild.source()),
+                        commands().recover(member.host())));
             case Location.Backup(var aside) ->
                 adviseBackup(aside, rebuild.source().history());
             case Location.Restore(var reach) ->
@@ -207,34 +206,51 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     }
 
     private List<Cure> adviseMove(Candidate obstacle) {
-        var label = obstacle.history() == History.SECOND_CLUSTER ? "second" : obstacle.isObstacle() ? "damaged" : "older";
+        var label =
+                obstacle.history() == History.SECOND_CLUSTER ? "second" : obstacle.isObstacle() ? "damaged" : "older";
         return DataMove.advise(describeObstacle(obstacle), obstacle.host().orElseThrow(), seen(), label);
     }
 
     /// Returns whole sentences with a space after each.
     private String describeDisplaced(List<Candidate> obstacles) {
-        var unusable = obstacles.stream().filter(Candidate::isObstacle).map(one -> describeObstacle(one) + " ").collect(Collectors.joining());
+        var unusable = obstacles.stream()
+                .filter(Candidate::isObstacle)
+                .map(one -> describeObstacle(one) + " ")
+                .collect(Collectors.joining());
         return unusable.isEmpty() ? "" : unusable + "The recovery keeps that data as a backup. ";
     }
 
     private static String describeObstacle(Candidate obstacle) {
         var host = obstacle.host().orElseThrow();
         if (obstacle.history() == History.SECOND_CLUSTER) {
-            return "etcd on " + host + " started a new cluster from an empty data directory. Its revision is higher, but it lacks the original data.";
+            return "etcd on " + host
+                    + " started a new cluster from an empty data directory. Its revision is higher, but it lacks the"
+                    + " original data.";
         }
-        return obstacle.isObstacle() ? "The damaged data on " + host + " may be newer, but etcd cannot start from it." : "I can restore newer data than " + host + " has.";
+        return obstacle.isObstacle()
+                ? "The damaged data on " + host + " may be newer, but etcd cannot start from it."
+                : "I can restore newer data than " + host + " has.";
     }
 
     private List<Cure> adviseBackup(AsideCopy aside, History history) {
         var host = aside.host();
-        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision() + (history == History.BEFORE_LOSS ? ", which has more of the lost data than any member or snapshot." : ", which is newer than any member or snapshot.");
-        if (seen().isRetired(host)) {
-            return join(List.of(new Cure.ByHand(why + " " + host + " is not a member, so I would ignore its data. Add it to the cluster's `endpoints` in my configuration, and run `systemctl reload quorate` on my host.")), DataMove.adviseBackupByHand(aside, seen()));
+        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
+                + (history == History.BEFORE_LOSS
+                        ? ", which has more of the lost data than any member or snapshot."
+                        : ", which is newer than any member or snapshot.");
+        var recovery = commands().recover(aside);
+        var loss = " Writes that are not in it will be lost.";
+        if (!seen().isRetired(host)) {
+            return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it." + loss, recovery));
         }
-        return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it. Writes that are not in it will be lost.", commands().recover(aside)));
+        return List.of(
+                new Cure.ByHand(why + " " + host
+                        + " is not a member, so I would ignore its data. Add it to the cluster's `endpoints`"
+                        + " in my configuration, and run `systemctl reload quorate` on my host."),
+                RebuildCommands.offer("Then rebuild the cluster from that backup." + loss, recovery));
     }
 
-/// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
+    /// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
     private List<Cure> adviseSalvage(long restored) {
         for (var member : survey.members()) {
             var host = member.host().orElseThrow();
@@ -257,7 +273,8 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     private List<Cure> adviseUnread(Address pod) {
         var holds = survey.unreadVolumes().stream()
                 .flatMap(host -> ObservedPod.at(host, seen()).flatMap(ObservedPod::holdAgainstLeader).stream());
-        var words = isServing() && new EmptyPodHolds(seen()).advise().isEmpty() ? "I have not read the volume of " + pod + ", which may still have the lost writes."
+        var words = isServing() && new EmptyPodHolds(seen()).advise().isEmpty()
+                ? "I have not read the volume of " + pod + ", which may still have the lost writes."
                         + " A recovery reads it first, and stops the cluster only if it has them."
                 : "Rebuild the cluster from " + pod + ", whose volume may still have the data. The recovery"
                         + " reads all volumes first, and halts if another has more.";

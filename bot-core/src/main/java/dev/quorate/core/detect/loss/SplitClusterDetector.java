@@ -1,7 +1,5 @@
 package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.detect.pod.EmptyPodHolds;
-
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -14,6 +12,7 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.StrayHosts;
 import dev.quorate.core.detect.members.JoinAdvice;
+import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -173,17 +172,22 @@ public final class SplitClusterDetector implements Detector {
     }
 
     private static boolean isInPods(List<EndpointView.Answered> side, ClusterState seen) {
-        return side.stream().anyMatch(view -> seen.pod(view.endpoint().address()).isPresent());
+        return side.stream()
+                .anyMatch(view -> seen.pod(view.endpoint().address()).isPresent());
     }
 
     /// A stop would show nothing of a pod's data. Only a recovery reads the volumes.
     private static List<Cure> adviseOnPods(SplitBrain split, ClusterState seen) {
-        var idle = split.sidesWorthKeeping().stream().filter(side -> !side.isServing()).toList();
+        var idle = split.sidesWorthKeeping().stream()
+                .filter(side -> !side.isServing())
+                .toList();
         if (idle.size() != 1 || new EmptyPodHolds(seen).advise().isEmpty()) {
             return List.of(askWhichToKeep(split, seen));
         }
         var source = idle.getFirst().source();
-        return List.of(RebuildCommands.offer("Rebuild the cluster from " + source + ", which has kept its data.", new RebuildCommands(seen).recover(source)));
+        return List.of(RebuildCommands.offer(
+                "Rebuild the cluster from " + source + ", which has kept its data.",
+                new RebuildCommands(seen).recover(source)));
     }
 
     static List<Clue> describeSides(SplitBrain split, ClusterState seen) {

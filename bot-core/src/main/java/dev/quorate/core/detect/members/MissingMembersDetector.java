@@ -1,12 +1,11 @@
 package dev.quorate.core.detect.members;
 
-import dev.quorate.core.cluster.HostView;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Spares;
@@ -69,14 +68,28 @@ public final class MissingMembersDetector implements Detector {
                 .toList();
         var summary = Amounts.list(leftOut) + Amounts.plural(leftOut.size(), " is", " are")
                 + " missing from the cluster, because an earlier plan ended before it had added all members back.";
-        return leftOut.isEmpty() ? noteRemovedHosts(outside, clear, seen) : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
+        return leftOut.isEmpty()
+                ? noteRemovedHosts(outside, clear, seen)
+                : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
     }
 
     /// A removal may have been only a step of a repair, as when a full database keeps a new member from joining.
     private static List<Finding> noteRemovedHosts(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
-        var removed = outside.stream().filter(host -> seen.unit(host).filter(HostView.UnitFacts::isStartLocked).isPresent() && seen.wal(host).isEmpty()).toList();
-        var summary = Amounts.list(removed) + Amounts.plural(removed.size(), " is", " are") + " in my configuration, but no longer in the cluster.";
-        return removed.isEmpty() ? List.of() : List.of(FEW_MEMBERS.inCluster(summary).as(Severity.NOTE).meaning("If that is meant to last, change `endpoints`.").curedBy(adviseAdding(removed, clear, seen)));
+        var removed = outside.stream()
+                .filter(host -> seen.unit(host)
+                                .filter(HostView.UnitFacts::isStartLocked)
+                                .isPresent()
+                        && seen.wal(host).isEmpty())
+                .toList();
+        var summary = Amounts.list(removed) + Amounts.plural(removed.size(), " is", " are")
+                + " in my configuration, but no longer in the cluster.";
+        return removed.isEmpty()
+                ? List.of()
+                : List.of(FEW_MEMBERS
+                        .inCluster(summary)
+                        .as(Severity.NOTE)
+                        .meaning("If that is meant to last, change `endpoints`.")
+                        .curedBy(adviseAdding(removed, clear, seen)));
     }
 
     /// No member is added before all others are healthy voters that it can reach, and their findings say how.

@@ -70,8 +70,8 @@ public record AbsentPodCures(ClusterState seen) {
                         && !pod.isHeld()
                         && (pod.isReportedEmpty() || pod.hasServedSinceLoss()))
                 .map(pod -> pod.hold("Hold " + pod.name() + " down first"
-                                + (pod.host().isUp() ? ", though clients use it" : "")
-                                + ". It lacks writes, and could overrule a pod that has them:"));
+                        + (pod.host().isUp() ? ", though clients use it" : "")
+                        + ". It lacks writes, and could overrule a pod that has them:"));
         return Stream.concat(holds, cures.stream()).toList();
     }
 

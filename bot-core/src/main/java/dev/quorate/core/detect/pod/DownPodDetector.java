@@ -75,9 +75,7 @@ public final class DownPodDetector implements Detector {
                 && !pod.isHeld()
                 && pod.host().quorum().isEmpty()
                 && pod.seen().endpoints().size() > 1;
-        var cured = mustStayDown
-                ? finding.curedBy(pod.hold("Hold " + pod.name() + " down, with its data:"))
-                : finding;
+        var cured = mustStayDown ? finding.curedBy(pod.hold("Hold " + pod.name() + " down, with its data:")) : finding;
         if (isRolloutStuck(finding) && pod.host().quorum().isEmpty()) {
             cured = finding.withCures(new AbsentPodCures(pod.seen()).afterHolds(finding.cures()));
         }

@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.pod;
 
-import java.util.Optional;
-import dev.quorate.core.cluster.OpenRun;
-import java.util.List;
-import dev.quorate.core.finding.Cure;
-import dev.quorate.core.cluster.PodFacts;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.finding.Cure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The commands that keep pods without data from being the cluster. Kubernetes starts them by itself, and a plan needs
 /// approvals, so these come before any other advice. A hold deletes nothing, and a recovery keeps it.
@@ -21,39 +21,69 @@ public record EmptyPodHolds(ClusterState seen) {
     /// Empty unless such pods are a majority, and one of them is not held yet. A running plan holds them itself.
     public Optional<Cure> advise() {
         var empty = listEmptyPods();
-        var free = empty.stream().filter(pod -> !pod.isHeld() || pod.isLosingClaim()).sorted(Comparator.comparing(pod -> !hasItsNewPod(pod))).toList();
-        var isPlanRunning = seen.exam().underWay().filter(run -> run.state() == OpenRun.State.RUNNING).isPresent();
-        if (free.isEmpty() || isPlanRunning || 2 * empty.size() <= free.getFirst().set().replicas() || free.getFirst().leaveToOperator().isPresent()) {
+        var free = empty.stream()
+                .filter(pod -> !pod.isHeld() || pod.isLosingClaim())
+                .sorted(Comparator.comparing(pod -> !hasItsNewPod(pod)))
+                .toList();
+        var isPlanRunning = seen.exam()
+                .underWay()
+                .filter(run -> run.state() == OpenRun.State.RUNNING)
+                .isPresent();
+        if (free.isEmpty()
+                || isPlanRunning
+                || 2 * empty.size() <= free.getFirst().set().replicas()
+                || free.getFirst().leaveToOperator().isPresent()) {
             return Optional.empty();
         }
-        var survivors = ObservedPod.all(seen).filter(pod -> !empty.contains(pod)).flatMap(pod -> pod.holdAgainstLeader().stream()).flatMap(hold -> hold.lines().stream());
-        var lines = Stream.of(free.stream().flatMap(EmptyPodHolds::keepOldVolume), survivors, free.stream().map(EmptyPodHolds::hold));
-        return Optional.of(new Cure.ByHand(describe(free), lines.flatMap(some -> some).toList()));
+        var survivors = ObservedPod.all(seen)
+                .filter(pod -> !empty.contains(pod))
+                .flatMap(pod -> pod.holdAgainstLeader().stream())
+                .flatMap(hold -> hold.lines().stream())
+                .toList();
+        var lines = Stream.of(
+                free.stream().flatMap(EmptyPodHolds::keepOldVolume),
+                survivors.stream(),
+                free.stream().map(EmptyPodHolds::hold));
+        return Optional.of(new Cure.ByHand(
+                describe(free) + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
+                        + " Run this now. It keeps etcd stopped in these pods, and deletes nothing:",
+                lines.flatMap(some -> some).toList()));
     }
 
     /// Beside a quorum, the holds cause an outage. That is worth it only if another pod may have the lost data.
     private List<ObservedPod> listEmptyPods() {
         var pods = ObservedPod.all(seen).filter(DownPodDetector::isMeantToRun).toList();
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
-            return pods.stream().filter(pod -> pod.isReportedEmpty() || pod.isLosingClaim() || isInSecondCluster(pod)).toList();
+            return pods.stream()
+                    .filter(pod -> pod.isReportedEmpty() || pod.isLosingClaim() || isInSecondCluster(pod))
+                    .toList();
         }
         var serving = pods.stream().filter(pod -> pod.host().isUp()).toList();
-        var hasSurvivor = pods.stream().anyMatch(pod -> pod.isLeftOutOfLoss() && !pod.hasNewClaim() && !pod.isReportedEmpty());
+        var hasSurvivor =
+                pods.stream().anyMatch(pod -> pod.isLeftOutOfLoss() && !pod.hasNewClaim() && !pod.isReportedEmpty());
         return hasSurvivor && serving.stream().allMatch(ObservedPod::hasNewClaim) ? serving : List.of();
     }
 
     /// After a restore, empty pods come back with the first id of the cluster.
     private boolean isInSecondCluster(ObservedPod pod) {
         var host = pod.host().address();
-        return seen.isServingAt(host) && (pod.hasNewClaim() || seen.findAnswerAt(host).flatMap(view -> seen.lineage().current().filter(id -> seen.lineage().supersedes(id, view.status().clusterId()))).isPresent());
+        return seen.isServingAt(host)
+                && (pod.hasNewClaim()
+                        || seen.findAnswerAt(host)
+                                .flatMap(view -> seen.lineage()
+                                        .current()
+                                        .filter(id -> seen.lineage()
+                                                .supersedes(id, view.status().clusterId())))
+                                .isPresent());
     }
 
     private String describe(List<ObservedPod> pods) {
         var names = Amounts.list(pods.stream().map(ObservedPod::name).toList());
         var why = pods.stream().anyMatch(pod -> seen.isServingAt(pod.host().address()))
-            ? Amounts.plural(pods.size(), " serves", " serve") + " without the cluster's data, and the repair will discard what clients write there."
-            : " can start an empty cluster at any moment.";
-        return names + why + " Run this now. It holds etcd stopped, and deletes nothing:";
+                ? Amounts.plural(pods.size(), " serves", " serve")
+                        + " without the cluster's data, and the repair will discard what clients write there."
+                : " can start an empty cluster at any moment.";
+        return names + why;
     }
 
     private static boolean hasItsNewPod(ObservedPod pod) {
@@ -62,7 +92,13 @@ public record EmptyPodHolds(ClusterState seen) {
 
     /// Kubernetes deletes the volume of a deleted claim as soon as the old pod is gone.
     private static Stream<String> keepOldVolume(ObservedPod pod) {
-        return pod.facts().claim().filter(PodFacts.Claim::isDeleted).flatMap(PodFacts.Claim::volume).map(volume -> pod.set().kubectl(PodFacts.retainCommand(volume))).stream();
+        return pod
+                .facts()
+                .claim()
+                .filter(PodFacts.Claim::isDeleted)
+                .flatMap(PodFacts.Claim::volume)
+                .map(volume -> pod.set().kubectl(PodFacts.retainCommand(volume)))
+                .stream();
     }
 
     /// A hold ends with its pod, so the command waits for the next one if this one is going.
@@ -71,8 +107,10 @@ public record EmptyPodHolds(ClusterState seen) {
         if (hasItsNewPod(pod)) {
             return set.kubectl(KubectlScript.hold(pod));
         }
-        var isNext = set.kubectl("get pod " + pod.name() + " -o 'jsonpath={.metadata.deletionTimestamp}ok'") + " 2>/dev/null | grep -qx ok";
-        var hold = set.kubectl("set image pod/" + pod.name() + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
+        var isNext = set.kubectl("get pod " + pod.name() + " -o 'jsonpath={.metadata.deletionTimestamp}ok'")
+                + " 2>/dev/null | grep -qx ok";
+        var hold = set.kubectl(
+                "set image pod/" + pod.name() + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
         return "for i in $(seq " + WAIT_SECONDS + "); do " + isNext + " && " + hold + " && break; sleep 1; done";
     }
 }

@@ -1,7 +1,5 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.finding.Layer;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
@@ -24,6 +22,7 @@ import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -228,12 +227,18 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Whether its etcd is down, and its log or its new claim shows that it has no data.
     public boolean isReportedEmpty() {
-        return !host.isUp() && (isEmptyByClaim() || DownPodDetector.findCause(this).filter(ObservedPod::saysEmpty).isPresent());
+        return !host.isUp()
+                && (isEmptyByClaim()
+                        || DownPodDetector.findCause(this)
+                                .filter(ObservedPod::saysEmpty)
+                                .isPresent());
     }
 
     /// Whether its etcd has found its data empty, damaged, or that of no member.
     public boolean hasDataFault() {
-        return DownPodDetector.findCause(this).filter(finding -> finding.layer() == Layer.DATA).isPresent();
+        return DownPodDetector.findCause(this)
+                .filter(finding -> finding.layer() == Layer.DATA)
+                .isPresent();
     }
 
     private static boolean saysEmpty(Finding cause) {
@@ -247,21 +252,37 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         if (created == null) {
             return false;
         }
-        var lastSeen = seen().lineage().continuity().openBreak().map(HistoryBreak::lost).or(seen()::before);
+        var lastSeen = seen().lineage()
+                .continuity()
+                .openBreak()
+                .map(HistoryBreak::lost)
+                .or(seen()::before);
         if (lastSeen.isPresent()) {
             return created.isAfter(lastSeen.get().at());
         }
-        return isRecent(created) && all(seen()).flatMap(other -> other.facts.storageCreated().stream()).anyMatch(other -> other.plus(RECENT).isBefore(created));
+        return isRecent(created)
+                && all(seen())
+                        .flatMap(other -> other.facts.storageCreated().stream())
+                        .anyMatch(other -> other.plus(RECENT).isBefore(created));
     }
 
     /// Beside a quorum, a chart's script may be filling the new volume. And an empty cluster may have written to it.
     public boolean isEmptyByClaim() {
-        return hasNewClaim() && host.quorum().isEmpty() && !hasServedSinceLoss() && Copy.on(host.address(), seen()).filter(copy -> !copy.isEmpty()).isEmpty();
+        return hasNewClaim()
+                && host.quorum().isEmpty()
+                && !hasServedSinceLoss()
+                && Copy.on(host.address(), seen())
+                        .filter(copy -> !copy.isEmpty())
+                        .isEmpty();
     }
 
     /// Whether its claim is deleted and its pod is going or gone, so that the next pod gets a new claim.
     boolean isLosingClaim() {
-        return facts.liveUid().isEmpty() && !isNodeLost() && facts.claim().filter(claim -> claim.isDeleted() || claim.phase().equals("Missing")).isPresent();
+        return facts.liveUid().isEmpty()
+                && !isNodeLost()
+                && facts.claim()
+                        .filter(claim -> claim.isDeleted() || claim.phase().equals("Missing"))
+                        .isPresent();
     }
 
     /// Keeps etcd stopped in this pod, with its data. `words` end with a colon.
@@ -422,8 +443,8 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                         || leavesAtStop()
                         || new PreStopHook(this).findDoubt().isPresent()
                 ? Optional.empty()
-                : Optional.of(hold("Hold " + name()
-                                + " down now, before the leader overwrites its data. It serves no client:"));
+                : Optional.of(hold(
+                        "Hold " + name() + " down now, before the leader overwrites its data. It serves no client:"));
     }
 
     /// Empty unless an operator owns the StatefulSet. It would fight any repair by hand.

@@ -156,7 +156,8 @@ final class PlanScript {
                         .add("q_retry q_joined " + name + " " + pod.memberName() + " " + pod.dataDirectory());
             case PodCheck.Ready _ -> script.add("q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + name);
             case PodCheck.HoldSet _,
-                    PodCheck.Discarded _, PodCheck.VolumeLocked _,
+                    PodCheck.Discarded _,
+                    PodCheck.VolumeLocked _,
                     PodCheck.Recreated _,
                     PodCheck.Released _,
                     PodCheck.ScriptEnded _,

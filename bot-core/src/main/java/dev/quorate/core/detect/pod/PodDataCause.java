@@ -1,12 +1,9 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.HostView;
-
-import dev.quorate.core.finding.Clue;
-
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -15,6 +12,7 @@ import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.StartFailures;
+import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -36,7 +34,11 @@ final class PodDataCause implements PodCause {
             "Do what `diagnose` says now.");
 
     /// What etcd says to the file `proxy`: beside `member`, and without it.
-    private static final LogPattern START_LOCK_LINE = LogPattern.from("etcd v3.6.17 server/etcdmain/etcd.go", "[Bb]oth member and proxy directories exist", "v2 http proxy has already been deprecated").orFrom("etcd v3.4.23 etcdmain/etcd.go", "proxy/\\.touch: not a directory");
+    private static final LogPattern START_LOCK_LINE = LogPattern.from(
+                    "etcd v3.6.17 server/etcdmain/etcd.go",
+                    "[Bb]oth member and proxy directories exist",
+                    "v2 http proxy has already been deprecated")
+            .orFrom("etcd v3.4.23 etcdmain/etcd.go", "proxy/\\.touch: not a directory");
 
     @Override
     public List<Code> codes() {
@@ -48,11 +50,15 @@ final class PodDataCause implements PodCause {
         if (pod.isHalfReplaced()) {
             return Optional.of(detectUnfinished(pod));
         }
-        return detectDataFault(pod).or(() -> pod.isHeld() || isStartLocked(pod) ? Optional.of(detectUnfinished(pod)) : Optional.empty());
-}
+        return detectDataFault(pod)
+                .or(() -> pod.isHeld() || isStartLocked(pod) ? Optional.of(detectUnfinished(pod)) : Optional.empty());
+    }
 
-private static boolean isStartLocked(ObservedPod pod) {
-return pod.host().data().map(HostView.DataDirectory::isStartLocked).orElseGet(() -> pod.host().lastStart().find(START_LOCK_LINE).isPresent());
+    private static boolean isStartLocked(ObservedPod pod) {
+        return pod.host()
+                .data()
+                .map(HostView.DataDirectory::isStartLocked)
+                .orElseGet(() -> pod.host().lastStart().find(START_LOCK_LINE).isPresent());
     }
 
     /// The log of a held pod is older than whatever a plan has put on its volume since.
@@ -74,7 +80,10 @@ return pod.host().data().map(HostView.DataDirectory::isStartLocked).orElseGet(()
     }
 
     private static Optional<Finding> detectInLog(ObservedPod pod) {
-        return detectRemoved(pod).or(() -> detectEmpty(pod)).or(() -> EmptyStartCause.detect(pod)).or(() -> detectNewClaim(pod));
+        return detectRemoved(pod)
+                .or(() -> detectEmpty(pod))
+                .or(() -> EmptyStartCause.detect(pod))
+                .or(() -> detectNewClaim(pod));
     }
 
     private static Optional<Finding> detectNewClaim(ObservedPod pod) {
@@ -82,7 +91,10 @@ return pod.host().data().map(HostView.DataDirectory::isStartLocked).orElseGet(()
             return Optional.empty();
         }
         var claim = pod.facts().claim().orElseThrow();
-        return Optional.of(new DataLossCures(pod.host()).addCures(pod.toFinding(WipedDataCause.DATA_WIPED, pod.name() + " has a new, empty volume.").shownBy(Clue.read(claim.created().orElseThrow(), "The claim " + claim.name() + " was created."))));
+        return Optional.of(new DataLossCures(pod.host())
+                .addCures(pod.toFinding(WipedDataCause.DATA_WIPED, pod.name() + " has a new, empty volume.")
+                        .shownBy(Clue.read(
+                                claim.created().orElseThrow(), "The claim " + claim.name() + " was created."))));
     }
 
     private static Optional<Finding> detectEmpty(ObservedPod pod) {
@@ -151,7 +163,9 @@ return pod.host().data().map(HostView.DataDirectory::isStartLocked).orElseGet(()
     /// A pod that is still a voter was held before anything else was changed, or only to stop it.
     private static Finding detectUnfinished(ObservedPod pod) {
         var finding = pod.toFinding(
-                        REPAIR_UNFINISHED, "etcd is " + (pod.isHeld() ? "held down" : "locked") + " in " + pod.name() + " for a repair that has not ended.")
+                        REPAIR_UNFINISHED,
+                        "etcd is " + (pod.isHeld() ? "held down" : "locked") + " in " + pod.name()
+                                + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
         if (pod.isLeftOutOfLoss() || (host.quorum().isEmpty() && (isBeingRebuilt(pod) || isStartLocked(pod)))) {

@@ -202,8 +202,7 @@ public record PodObstacles(ObservedPod pod) {
                     Remedy.beforeAskingAgain("Set the size of the cluster in its chart.")));
         }
         // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
-        var isThere =
-                pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || pod.hasDataFault());
+        var isThere = pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || pod.hasDataFault());
         return isThere
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
@@ -354,8 +353,8 @@ public record PodObstacles(ObservedPod pod) {
         if (others.isEmpty() || 2 * (others.size() + 1) <= pod.set().replicas()) {
             return Optional.empty();
         }
-        var holds = others.stream()
-                .map(other -> other.hold("Hold " + other.name() + " down first. It serves no client:"));
+        var holds =
+                others.stream().map(other -> other.hold("Hold " + other.name() + " down first. It serves no client:"));
         return Optional.of(new Obstacle(
                 RefusalCode.DATA_AT_RISK,
                 "On a new volume, " + pod.name() + " could found a second cluster with "

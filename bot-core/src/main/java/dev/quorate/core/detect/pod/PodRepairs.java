@@ -137,7 +137,6 @@ public record PodRepairs(ObservedPod pod) {
                                 + " make it a member again."))));
     }
 
-
     /// Removes the member, and gives the pod a new volume. Empty unless all others are up, because two pods without
     /// data could found an empty cluster.
     Optional<Cure> giveUpClaim() {
@@ -212,5 +211,4 @@ public record PodRepairs(ObservedPod pod) {
     private static Remedy toRemedy(Finding loss) {
         return Remedy.of(loss.cures()).withCaution(loss.summary());
     }
-
 }

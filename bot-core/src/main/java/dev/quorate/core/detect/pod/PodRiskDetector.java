@@ -94,7 +94,8 @@ public final class PodRiskDetector implements Detector {
         var isServing =
                 pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
         // An etcd in a temporary container has no probe, and a finding of its own too.
-        var isInHeldPod = ObservedPod.all(pod.seen()).anyMatch(other -> other.isHeld() && other.host().isUp());
+        var isInHeldPod = ObservedPod.all(pod.seen())
+                .anyMatch(other -> other.isHeld() && other.host().isUp());
         if (!isServing || isInHeldPod || !new ClientAccess(pod.seen()).hasNoReadyPod()) {
             return Optional.empty();
         }

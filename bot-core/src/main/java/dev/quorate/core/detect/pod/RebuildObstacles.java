@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 /// What keeps a recovery or a restore from holding all pods, and from starting each of them again.
 public record RebuildObstacles(ClusterState seen) {
 
-    public static final Cure WORK_BY_HAND = new Cure.ByHand("Delete no claim, and do not scale or restart the StatefulSet. Copy every"
-        + " volume that still has data. Then follow your chart's manual for disaster recovery.");
+    public static final Cure WORK_BY_HAND =
+            new Cure.ByHand("Delete no claim, and do not scale or restart the StatefulSet. Copy every"
+                    + " volume that still has data. Then follow your chart's manual for disaster recovery.");
 
     /// Pods that cannot run are left out, as they are in the plan.
     public Optional<PodObstacles.Obstacle> find() {
@@ -95,9 +96,9 @@ public record RebuildObstacles(ClusterState seen) {
     /// For an installation that no plan can rebuild.
     public Remedy leaveToChart() {
         return afterHolds(List.of(WORK_BY_HAND));
-}
+    }
 
-/// Pods without data could found an empty cluster as soon as no member with data answers them.
+    /// Pods without data could found an empty cluster as soon as no member with data answers them.
     private Remedy afterHolds(List<Cure> cures) {
         var holds = ObservedPod.all(seen)
                 .filter(pod -> !pod.isHeld() && pod.isReportedEmpty() && !cures.contains(pod.release()))

@@ -80,8 +80,8 @@ final class RolloutCause implements PodCause {
                         "I cannot read the volume of " + other.name() + ". Does it still have its data?",
                         List.of(start),
                         List.of(other.hold("Hold " + other.name()
-                                        + " down first. Without its data, it could help elect"
-                                        + " a leader that lacks writes:"))))
+                                + " down first. Without its data, it could help elect"
+                                + " a leader that lacks writes:"))))
                 .orElseGet(() -> askAboutLostNode(stuck, start));
     }
 

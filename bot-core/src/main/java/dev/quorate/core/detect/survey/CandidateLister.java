@@ -204,7 +204,11 @@ record CandidateLister(ClusterState seen) {
             return copy.timeline() == Copy.Timeline.LOST;
         }
         // After a restore without a jump, only the history before it has gone as far as `reached`.
-        return seen.before().filter(then -> aside.revision() >= then.revision() && (then.revision() >= lineage.reached() || aside.revision() < lineage.reached())).isPresent() && aside.database()
+        return seen.before()
+                        .filter(then -> aside.revision() >= then.revision()
+                                && (then.revision() >= lineage.reached() || aside.revision() < lineage.reached()))
+                        .isPresent()
+                && aside.database()
                         .filter(stored -> !stored.contradicts(lineage.oldestKeys(), List.of()))
                         .isPresent();
     }
@@ -270,6 +274,6 @@ record CandidateLister(ClusterState seen) {
                         && reach.revision() > then.revision()
                         && !reach.at().orElse(snapshot.at()).isAfter(settled))
                 .isPresent();
-        return isBeyondLaterSighting  || (seen.lineage().trail().isInGap(snapshot.at()) && !snapshot.isOfAnotherTool());
+        return isBeyondLaterSighting || (seen.lineage().trail().isInGap(snapshot.at()) && !snapshot.isOfAnotherTool());
     }
 }

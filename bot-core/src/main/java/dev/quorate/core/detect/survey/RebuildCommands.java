@@ -1,9 +1,8 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.AsideCopy;
-
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;

@@ -1,10 +1,7 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.detect.pod.ObservedPod;
-import java.util.function.Predicate;
-import dev.quorate.core.cluster.AsideCopy;
-
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -17,12 +14,14 @@ import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate.Condition;
 import dev.quorate.core.detect.survey.Candidate.History;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Every copy of a cluster's data in one observation, and the one decision on which to go on with. Pure.
@@ -216,12 +215,14 @@ public final class Survey {
                         .anyMatch(rival -> rival.copy().orElseThrow().mayBeAheadOf(known));
     }
 
+    /// The log of a backup is not read, so any damaged log may turn out to be longer.
     private List<Candidate> listObstacles(Candidate source, List<Candidate> among) {
+        var isBackup = source.location() instanceof Location.Backup;
         return among.stream()
                 .filter(other ->
                         !other.host().equals(source.host()) && other.copy().isPresent())
                 .filter(other -> other.isObstacle()
-                        ? members.indexOf(other) < members.indexOf(source) || isAhead(other, source)
+                        ? isBackup || members.indexOf(other) < members.indexOf(source) || isAhead(other, source)
                         : other.isFit() && isAhead(other, source))
                 .toList();
     }
@@ -273,7 +274,8 @@ public final class Survey {
     /// The hosts whose data a recovery from this member sets aside first. There are none unless the way out offers
     /// that recovery, so no request can pass over newer data by itself.
     public List<Address> listDisplacedBy(Address source) {
-        return listDisplacedBy(one -> one instanceof Location.OnMember member && member.host().equals(source));
+        return listDisplacedBy(
+                one -> one instanceof Location.OnMember member && member.host().equals(source));
     }
 
     public List<Address> listDisplacedBy(AsideCopy source) {
@@ -281,7 +283,13 @@ public final class Survey {
     }
 
     private List<Address> listDisplacedBy(Predicate<Location> isSource) {
-        return serving.isPresent() ? List.of() : listRebuilds(wayOut()).filter(rebuild -> isSource.test(rebuild.source().location())).flatMap(rebuild -> rebuild.obstacles().stream()).map(one -> one.host().orElseThrow()).toList();
+        return serving.isPresent()
+                ? List.of()
+                : listRebuilds(wayOut())
+                        .filter(rebuild -> isSource.test(rebuild.source().location()))
+                        .flatMap(rebuild -> rebuild.obstacles().stream())
+                        .map(one -> one.host().orElseThrow())
+                        .toList();
     }
 
     private Stream<WayOut.Rebuild> listRebuilds(WayOut way) {
@@ -289,14 +297,31 @@ public final class Survey {
             case WayOut.Rebuild rebuild -> Stream.of(rebuild);
             case WayOut.Choose(var first, var second) -> Stream.of(first, second);
             case WayOut.LookInFolders(_, var otherwise) -> listRebuilds(otherwise);
-            case WayOut.AskAboutBackup(var backup, var otherwise) -> Stream.concat(Stream.of(new WayOut.Rebuild(backup, listObstacles(backup, members))), listRebuilds(otherwise));
-            case WayOut.KeepServing _, WayOut.ReadVolume _, WayOut.StopToRead _, WayOut.RestoreAgain _, WayOut.NothingLeft _ -> Stream.empty();
+            case WayOut.AskAboutBackup(var backup, var otherwise) ->
+                Stream.concat(
+                        Stream.of(new WayOut.Rebuild(backup, listObstacles(backup, members))), listRebuilds(otherwise));
+            case WayOut.KeepServing _,
+                    WayOut.ReadVolume _,
+                    WayOut.StopToRead _,
+                    WayOut.RestoreAgain _,
+                    WayOut.NothingLeft _ -> Stream.empty();
         };
+    }
+
+    public boolean offersBackupOn(Address host) {
+        return listRebuilds(wayOut())
+                .anyMatch(rebuild -> rebuild.source().location() instanceof Location.Backup(var aside)
+                        && aside.host().equals(host));
     }
 
     /// A host with usable data that is ahead of this backup, unless the way out prefers the backup to it.
     public Optional<Address> findMemberInTheWayOf(Candidate backup) {
-        return listRebuilds(wayOut()).anyMatch(rebuild -> rebuild.source().equals(backup)) ? Optional.empty() : members.stream().filter(one -> one.isFit() && isAhead(one, backup)).flatMap(one -> one.host().stream()).findFirst();
+        return listRebuilds(wayOut()).anyMatch(rebuild -> rebuild.source().equals(backup))
+                ? Optional.empty()
+                : members.stream()
+                        .filter(one -> one.isFit() && isAhead(one, backup))
+                        .flatMap(one -> one.host().stream())
+                        .findFirst();
     }
 
     /// The host for somebody who wants a recovery, whatever else may be better.
@@ -316,7 +341,10 @@ public final class Survey {
         return members.stream()
                 .filter(one -> one.condition() == Condition.UNREAD)
                 .sorted(Comparator.comparing((Candidate one) -> one.history() == History.SINCE_LOSS)
-                        .thenComparing(one -> !memberHosts.contains(one.host().orElseThrow())).thenComparing(one -> ObservedPod.at(one.host().orElseThrow(), seen).filter(ObservedPod::hasDataFault).isPresent())
+                        .thenComparing(one -> !memberHosts.contains(one.host().orElseThrow()))
+                        .thenComparing(one -> ObservedPod.at(one.host().orElseThrow(), seen)
+                                .filter(ObservedPod::hasDataFault)
+                                .isPresent())
                         .thenComparing(one -> seen.pod(one.host().orElseThrow())
                                 .flatMap(PodFacts::storageCreated)
                                 .orElse(Instant.MAX)))

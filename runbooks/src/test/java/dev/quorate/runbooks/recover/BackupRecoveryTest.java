@@ -1,0 +1,95 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.PlanText;
+import dev.quorate.runbooks.stage.TestBot;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// `recover cluster from X backup DIR` on hosts. The backup has ten writes that the only survivor lacks.
+class BackupRecoveryTest {
+    private static final String ASK = "recover cluster from 10.0.1.2 backup member.quorate-20261122T020000Z";
+
+    private final TestBot bot = new TestBot(3);
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    private List<Integer> setNewestDataAside() throws InterruptedException {
+        bot.cluster.kill(1);
+        IntStream.range(0, 10).forEach(_ -> bot.cluster.write());
+        bot.answer("alice", "health");
+        var writes = bot.cluster.writesOn(2);
+        bot.cluster.kill(2);
+        bot.cluster.wipeMemberData(3);
+        setAside();
+        return writes;
+    }
+
+    private void setAside() {
+        var _ = bot.cluster.execute(
+                new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", "quorate-20261122T020000Z"),
+                Duration.ZERO);
+    }
+
+    @Test
+    void the_advised_plan_moves_the_backup_into_place_and_all_members_get_its_writes() throws InterruptedException {
+        var writes = setNewestDataAside();
+        assertThat(bot.answer("alice", "diagnose")).endsWith(ASK).doesNotContain("mv -");
+
+        bot.runs(ASK);
+
+        assertThat(bot.awaits(RunState.DONE).text()).contains("3 of 3 members up");
+        assertThat(bot.cluster.writesOn(1)).containsAll(writes);
+        Golden.matches("recover-backup", PlanText.of(bot.newestRun().plan()));
+    }
+
+    @Test
+    void an_abort_leaves_the_backup_where_it_was() throws InterruptedException {
+        setNewestDataAside();
+        bot.interceptor.before("CopyData", () -> bot.stops("alice"));
+        bot.runs(ASK);
+        bot.awaits(RunState.STOPPED);
+
+        bot.says("alice", "abort");
+
+        assertThat(bot.awaits(RunState.FAILED).text()).endsWith("`" + ASK + "`");
+    }
+
+    @Test
+    void an_older_backup_is_refused() throws InterruptedException {
+        bot.cluster.kill(2);
+        setAside();
+        IntStream.range(0, 10).forEach(_ -> bot.cluster.write());
+        bot.cluster.kill(1);
+        bot.cluster.wipeMemberData(3);
+
+        assertThat(bot.refusal("alice", ASK + " because I say so")).contains("10.0.1.1 has newer data");
+    }
+
+    @Test
+    void an_unknown_name_is_refused_with_those_that_exist() throws InterruptedException {
+        setNewestDataAside();
+
+        assertThat(bot.refusal("alice", "recover cluster from 10.0.1.2 backup member.old because I say so"))
+                .contains("I found member.quorate-20261122T020000Z there");
+    }
+
+    @Test
+    void a_cluster_that_has_its_data_is_not_stopped_for_a_backup() throws InterruptedException {
+        bot.cluster.kill(2);
+        setAside();
+
+        assertThat(bot.refusal("alice", ASK + " because I say so")).contains("has not lost its quorum");
+    }
+}
