@@ -279,7 +279,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
     private Optional<String> validateDataPath(String directory, String suffix) {
         var isValid = ScriptArguments.isPath(directory)
                 && (isInPod || directory.indexOf('/', 1) > 0)
-                && ScriptArguments.isNameSuffix(suffix);
+                && ScriptArguments.isBackupSuffix(suffix);
         return faultUnless(
                 isValid, "The data directory or the suffix contains characters that I do not allow in a command");
     }

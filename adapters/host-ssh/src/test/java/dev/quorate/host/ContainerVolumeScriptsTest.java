@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ContainerShell;
@@ -214,6 +216,51 @@ final class ContainerVolumeScriptsTest {
             assertThat(note).doesNotExist();
             assertThat(Path.of(note + ".old")).exists();
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void etcd_exits_on_a_locked_volume_with_its_data_and_without(Tools tools) throws Exception {
+        try (var member = new RealMember(data, 100_000)) {
+            member.put("key", new byte[7]);
+            member.stop();
+            var shell = LocalContainerShell.owning(volume, tools);
+
+            assertThat(List.of(setLock(shell, true), setLock(shell, true)))
+                    .hasOnlyElementsOfType(CallOutcome.Done.class);
+            assertThat(member.failToStart()).contains("proxy");
+
+            assertThat(setAside(shell)).isInstanceOf(CallOutcome.Done.class);
+            assertThat(look(shell).data().isStartLocked()).isTrue();
+            assertThat(look(shell).data().hasProxy()).isFalse();
+            assertThat(member.failToStart()).contains("proxy");
+            assertThat(data.resolve("member")).doesNotExist();
+
+            assertThat(List.of(
+                            scripts.change(shell, new Action.PutBack(POD, path, "old"), DEADLINE),
+                            setLock(shell, false),
+                            setLock(shell, false)))
+                    .hasOnlyElementsOfType(CallOutcome.Done.class);
+            assertThat(look(shell).data().entries()).containsExactly("member");
+            member.start();
+            assertThat(member.get("key")).hasSize(7);
+        }
+    }
+
+    @Test
+    void the_directory_of_a_real_proxy_is_neither_taken_for_the_lock_nor_deleted() throws Exception {
+        Files.createDirectories(data.resolve("proxy"));
+        var shell = LocalContainerShell.owning(volume, Tools.BUSYBOX);
+
+        assertThat(look(shell).data().isStartLocked()).isFalse();
+        assertThat(setLock(shell, true)).isInstanceOf(CallOutcome.Refused.class);
+        assertThat(setLock(shell, false)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(data.resolve("proxy")).isDirectory();
+    }
+
+    private CallOutcome setLock(ContainerShell shell, boolean isLocked) {
+        var pod = new PodTarget(POD, "store", "etcd-0", "etcd", "helper");
+        return scripts.change(shell, new PodAction.LockVolume(pod, path, isLocked), DEADLINE);
     }
 
     @ParameterizedTest

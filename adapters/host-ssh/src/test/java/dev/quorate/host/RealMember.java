@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,19 @@ public final class RealMember implements AutoCloseable {
     public record Status(long raftTerm, long raftIndex, long revision, long dbBytes, Version version) {}
 
     public void start(String... flags) throws IOException, InterruptedException {
+        launch(flags);
+        awaitQuiet();
+    }
+
+    /// Returns the last line of an etcd that exits with an error.
+    String failToStart() throws IOException {
+        launch();
+        Await.until("etcd has exited", () -> !process.isAlive());
+        assertThat(process.exitValue()).isNotZero();
+        return Files.readAllLines(data.resolveSibling("etcd.log")).getLast();
+    }
+
+    private void launch(String... flags) throws IOException {
         var builder = new ProcessBuilder(new ArrayList<>(List.of(
                 EtcdBinary.path().toString(),
                 "--name=node1",
@@ -91,7 +105,6 @@ public final class RealMember implements AutoCloseable {
         process = builder.redirectErrorStream(true)
                 .redirectOutput(data.resolveSibling("etcd.log").toFile())
                 .start();
-        awaitQuiet();
     }
 
     /// Adds a voter that never starts, so that nothing is committed any more. While this member still leads, asks for

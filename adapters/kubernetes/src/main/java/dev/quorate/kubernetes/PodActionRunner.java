@@ -84,12 +84,15 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
                 .orElseGet(() -> runScript(action, helper));
     }
 
-    /// An earlier plan may have left the lock. A start in this pod has lifted it already.
+    /// An earlier plan may have left the lock. A start that still runs in this pod has lifted it already.
     private boolean isLockInTheWay(PodAction action) {
         var hasHelper = !pod.listAttempts(action.pod().helper()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded);
+        var losesVolume = action.endsPod()
+                && pod.facts().claim().filter(PodFacts.Claim::isDeleted).isPresent();
         return action.effects().mayStartEtcd()
+                && !losesVolume
                 && hasHelper
-                && pod.facts().repair().joinContainers().findAny().isEmpty();
+                && pod.facts().repair().joinContainers().allMatch(PodRepairFacts.Ephemeral::hasEnded);
     }
 
     private CallOutcome runScript(Action.OnHost action, String helper) {
@@ -121,7 +124,8 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             case PodAction.RunRestoreTool run -> requireHelper(target.helper()).or(() -> judgeTool(run));
             case PodAction.DiscardSnapshot discard ->
                 requireHelper(target.helper()).or(() -> requireToolIdle(discard.restore()));
-            case PodAction.LockVolume _ -> requireHelper(target.helper()).or(this::requireHeld);
+            case PodAction.LockVolume lock ->
+                requireHelper(target.helper()).or(lock.isLocked() ? this::requireStopped : this::requireHeld);
             case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
             case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
             case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);

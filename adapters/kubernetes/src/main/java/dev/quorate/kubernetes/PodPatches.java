@@ -82,7 +82,6 @@ record PodPatches(PodObject pod) {
     }
 
     Patch start(PodAction.StartInPod action) {
-
         var join = copyOfEtcd(JOIN_FIELDS, pod.nameNextAttempt(action.container()), action.image());
         var mounts = join.putArray("volumeMounts");
         Fields.items(etcd().path("volumeMounts"))

@@ -77,8 +77,18 @@ record PodStatusParser(String container, Redactor redaction) {
                         clean(found.path("status"), "phase"),
                         Fields.findName(found.at("/spec/volumeName")),
                         found.path("metadata").hasNonNull("deletionTimestamp"),
-                        Fields.findTime(found.at("/metadata/creationTimestamp"))))
+                        Fields.findTime(found.at("/metadata/creationTimestamp")).filter(_ -> !takesOverData(found))))
                 .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false));
+    }
+
+    /// Whether the claim is filled from a snapshot or a clone, or its author has named the volume. Kubernetes sets the
+    /// annotation if it has chosen the volume itself.
+    private static boolean takesOverData(JsonNode claim) {
+        var spec = claim.path("spec");
+        var annotations = claim.at("/metadata/annotations");
+        return spec.hasNonNull("dataSource")
+                || spec.hasNonNull("dataSourceRef")
+                || (spec.hasNonNull("volumeName") && !annotations.has("pv.kubernetes.io/bound-by-controller"));
     }
 
     /// Returns the newest of the events that may explain a fault, the oldest first.

@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PodHostsTest {
     private final InMemoryKubernetes api = new InMemoryKubernetes();
@@ -143,6 +145,22 @@ final class PodHostsTest {
                         "FORBIDDEN for persistentvolumeclaims", "FORBIDDEN for events", "FORBIDDEN for services");
         assertThat(pod.claim()).isEmpty();
         assertThat(pod.set().publishesUnready()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ""                                           | ""                                 | true
+        'pv.kubernetes.io/bound-by-controller':'yes' | volumeName:'disk-2'                | true
+        'pv.kubernetes.io/bind-completed':'yes'      | volumeName:'disk-2'                | false
+        ""                                           | dataSource:{kind:'VolumeSnapshot'} | false
+        """)
+    void datesAClaimOnlyIfItTakesOverNoData(String annotation, String spec, boolean isDated) {
+        api.put(
+                "persistentvolumeclaims/data-etcd-1",
+                "{metadata:{creationTimestamp:'2026-03-01T10:00:00Z', annotations:{" + annotation + "}}, spec:{" + spec
+                        + "}}");
+
+        assertThat(api.pod().storageCreated().isPresent()).isEqualTo(isDated);
     }
 
     @Test

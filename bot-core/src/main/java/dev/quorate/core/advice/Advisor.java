@@ -237,7 +237,7 @@ public final class Advisor {
             return cure;
         }
         var host = new Address(command.request().object());
-        var pod = ObservedPod.at(host, seen);
+        var pod = ObservedPod.at(host, seen).filter(one -> one.isReportedEmpty() || one.stopsWithoutHarm());
         if (pod.isPresent() && !(seen.health() instanceof ClusterHealth.Clear)) {
             return pod.get().hold(command.words() + " This holds the pod:");
         }

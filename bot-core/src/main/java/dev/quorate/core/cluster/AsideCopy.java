@@ -25,6 +25,11 @@ public record AsideCopy(Address host, String path, long revision, boolean strand
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
+    /// Its name as a word of a command, with `_` for each character that a command cannot have.
+    public String word() {
+        return name().replaceAll("[^\\w.:-]", "_");
+    }
+
     /// What follows `member.` in its name.
     public String suffix() {
         return name().substring(name().indexOf('.') + 1);

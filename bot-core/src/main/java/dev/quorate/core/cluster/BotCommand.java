@@ -138,7 +138,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     }
 
     public static BotCommand recover(AsideCopy backup) {
-        return of(Verb.RECOVER_CLUSTER, backup.host() + " " + BACKUP + " " + backup.name());
+        return of(Verb.RECOVER_CLUSTER, backup.host() + " " + BACKUP + " " + backup.word());
     }
 
     public static BotCommand restore(Snapshot snapshot) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,9 @@ public record KeptCopies(ClusterState seen) {
 
     /// Ends the name under which the data of a lone start is set aside when that start is undone.
     public static final String LONE = "-forced";
+
+    /// Ends the name of data that a recovery has set aside because people chose another copy over it.
+    public static final String DISPLACED = "-displaced";
 
     /// Begins each clause of `stranded`.
     public static final String STRANDED = "writes that clients made during an aborted recovery may be only in ";
@@ -160,8 +164,28 @@ public record KeptCopies(ClusterState seen) {
     private boolean isOfThisHistory(AsideCopy aside) {
         var suffix = aside.suffix();
         return suffix.startsWith(PLAN_MARKER)
-                && (suffix.endsWith(COPY_SUFFIX) || hasNoDataOfItsOwn(aside.host()))
+                && !suffix.endsWith(DISPLACED)
+                && (suffix.endsWith(COPY_SUFFIX) || (hasNoDataOfItsOwn(aside.host()) && !wasGivenUp(aside)))
                 && seen.lineage().setAside().keySet().stream()
                         .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
+    }
+
+    /// Whether it was set aside before people last chose the data to go on with, and does not fit what has served
+    /// since.
+    private boolean wasGivenUp(AsideCopy aside) {
+        var lineage = seen.lineage();
+        var settled = lineage.snapshots().settled().orElse(null);
+        if (settled == null
+                || lineage.continuity().openBreak().isPresent()
+                || aside.suffix().compareTo(PLAN_MARKER + V2Backups.NAME_TIME.format(settled.atOffset(ZoneOffset.UTC)))
+                        > 0) {
+            return false;
+        }
+        var hasOtherKeys = aside.database()
+                .filter(stored -> stored.contradicts(lineage.oldestKeys(), List.of()))
+                .isPresent();
+        return seen.before()
+                .filter(then -> then.at().isAfter(settled) && (hasOtherKeys || aside.revision() > then.revision()))
+                .isPresent();
     }
 }

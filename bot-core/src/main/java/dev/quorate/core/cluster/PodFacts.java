@@ -181,6 +181,7 @@ public record PodFacts(
 
     /// - `phase`: `Pending`, `Bound` or `Lost`; `Missing` if there is no claim of this name
     /// - `volume`: the PersistentVolume, once it is bound
+    /// - `created`: empty if the claim has taken over older data
     public record Claim(
             String name,
             String uid,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// runs that only on etcd 2.
 public record V2Backups(ClusterState seen) {
     private static final String NAME_PREFIX = "backup.quorate-";
-    private static final DateTimeFormatter NAME_TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
+    static final DateTimeFormatter NAME_TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
     /// A backup is named after the time of its plan, and made after the approval, by the clock of its host.
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);

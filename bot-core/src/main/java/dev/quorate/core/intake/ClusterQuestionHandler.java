@@ -30,6 +30,7 @@ import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.question.SettingQuestion;
+import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
@@ -144,7 +145,7 @@ public record ClusterQuestionHandler(
         return new BriefDiagnosis(known, advice).withNextStep(report);
     }
 
-    /// The change log needs no observation, so it answers at once while etcd is down.
+    /// The change log needs no observation, so it answers at once while etcd is down. The next step follows then.
     private void answerChanges(IncomingMessage incoming, ChangesQuestion question, ClusterReader cluster)
             throws InterruptedException {
         var name = cluster.inventory().name();
@@ -153,10 +154,14 @@ public record ClusterQuestionHandler(
         var changes = new ChangesReport(question, name, suffix, snapshots.get());
         if (changes.hasLog()) {
             sendReport(incoming, question, changes.readLog(now), name, now);
-            return;
         }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast));
-        sendReport(incoming, question, addNextStep(changes.readHistory(seen), question, cluster, seen), name, now);
+        if (!changes.hasLog()) {
+            sendReport(incoming, question, addNextStep(changes.readHistory(seen), question, cluster, seen), name, now);
+        } else if (!(seen.health() instanceof ClusterHealth.Clear)) {
+            var outage = Report.of(List.of(Report.Row.headline(StatusHeadline.of(seen))));
+            sendReport(incoming, question, addNextStep(outage, question, cluster, seen), name, now);
+        }
     }
 
     /// Observes as for `health`, so that no other answer knows less about lost data. `focus` are a plan's hosts.

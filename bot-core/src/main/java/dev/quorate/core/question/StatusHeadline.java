@@ -110,7 +110,8 @@ public final class StatusHeadline {
         if (findings.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD)) {
             return "up, but slow";
         }
-        if (findings.stream().anyMatch(finding -> finding.code().equals(MissingMembersDetector.FEW_MEMBERS))) {
+        if (findings.stream()
+                .anyMatch(finding -> finding.matters() && finding.code().equals(MissingMembersDetector.FEW_MEMBERS))) {
             return "up, but has too few members";
         }
         if (!Findings.areHealthy(seen, findings)) {

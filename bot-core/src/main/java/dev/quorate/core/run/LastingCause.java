@@ -1,15 +1,16 @@
 package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Subject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Why what a run waits for will not come back by itself, or comes back sooner with a repair that the run blocks.
 ///
@@ -40,7 +41,9 @@ public record LastingCause(Finding finding, boolean isCertain) {
                         .anyMatch(seat -> seat.healthy() && seat.address().equals(host));
         if (!wasUp) {
             // Its start would end the outage, however long the others stay away.
-            return finding.layer() == Layer.PROCESS && seen.unit(host).isPresent() && hadQuorumAtStart(run)
+            return finding.cures().stream().anyMatch(cure -> cure.startsAnyOf(Set.of(host)))
+                            && seen.unit(host).isPresent()
+                            && lacksOneVote(run, seen)
                     ? Optional.of(new LastingCause(finding, true))
                     : Optional.empty();
         }
@@ -55,8 +58,12 @@ public record LastingCause(Finding finding, boolean isCertain) {
         };
     }
 
-    private static boolean hadQuorumAtStart(RunProgress run) {
-        return run.plan().start().quorum().holds();
+    private static boolean lacksOneVote(RunProgress run, ClusterState seen) {
+        var start = run.plan().start();
+        var voters = start.seats().stream().filter(Arithmetic.Seat::voter).toList();
+        var answering =
+                voters.stream().filter(seat -> seen.findAnswerAt(seat.address()).isPresent());
+        return start.quorum().holds() && 2 * (answering.count() + 1) > voters.size();
     }
 
     private static boolean hasRebooted(RunProgress run, Address host, ClusterState seen) {

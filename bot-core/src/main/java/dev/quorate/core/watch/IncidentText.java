@@ -101,7 +101,6 @@ final class IncidentText {
                         || (finding.matters() && IncidentTopic.of(finding).isAboutData()))
                 .toList();
         var rows = new ArrayList<>(List.of(Report.Row.headline(StatusHeadline.of(poll.seen(), poll.findings()))));
-
         certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
         var down = poll.unavailableHosts();
         var access = new ClientAccess(poll.seen());

@@ -129,7 +129,11 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
                 live.map(pod -> add(pod, run.container(), run)).orElseGet(this::refuseOtherPod);
             case PodAction.DiscardSnapshot(_, var restore) -> inHelper(live, _ -> discard(restore));
             case PodAction.LockVolume lock ->
-                inHelper(live, pod -> pod.held.isPresent() ? setLock(lock.isLocked()) : refuse("it is not held"));
+                inHelper(
+                        live,
+                        pod -> lock.isLocked()
+                                ? whenStopped(pod, () -> setLock(true))
+                                : pod.held.isPresent() ? setLock(false) : refuse("it is not held"));
             case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);

@@ -114,9 +114,8 @@ final class PodActionsTest {
 
         assertThat(api.report("etcd", "waiting").act(SET_ASIDE)).isEqualTo(DONE);
         assertThat(api.scripts.ran).containsExactly("SetAside in quorate-helper-1");
-        api.scripts.ran.clear();
         assertThat(api.act(start())).isEqualTo(DONE);
-        api.report("join-1", "running");
+        api.report("join-1", "running").scripts.ran.clear();
         assertRefused(SET_ASIDE, "its container join-1 runs");
     }
 
@@ -157,6 +156,41 @@ final class PodActionsTest {
         assertThat(api.act(DISCARD)).isEqualTo(DONE);
         reportTool("waiting", state -> state.put("reason", "ErrImagePull"));
         assertThat(api.act(DISCARD)).isEqualTo(DONE);
+    }
+
+    @Test
+    void only_the_volume_of_a_held_pod_is_locked_and_the_next_start_lifts_the_lock() {
+        var lock = new PodAction.LockVolume(TARGET, DATA, true);
+        api.withHelper();
+        assertRefused(lock, "is not held");
+
+        assertThat(List.of(api.held().act(lock), api.act(start()))).containsOnly(DONE);
+
+        assertThat(api.scripts.ran).containsExactly("LockVolume in quorate-helper-1", "LockVolume in quorate-helper-1");
+    }
+
+    @Test
+    void a_volume_is_locked_again_only_after_its_start_has_ended_and_the_next_start_lifts_that_lock_too() {
+        var lock = new PodAction.LockVolume(TARGET, DATA, true);
+        assertThat(api.held().act(start())).isEqualTo(DONE);
+        api.report("join-1", "running").scripts.ran.clear();
+        assertRefused(lock, "its container join-1 runs");
+
+        api.report("join-1", "terminated");
+        assertThat(List.of(api.act(lock), api.act(start()))).containsOnly(DONE);
+
+        assertThat(api.scripts.ran).hasSize(2).containsOnly("LockVolume in quorate-helper-1");
+    }
+
+    @Test
+    void a_helper_that_a_reboot_has_ended_is_followed_by_the_next_number() {
+        api.held().report(WritableKubernetes.HELPER, "terminated");
+
+        assertSentOnce(api.addHelper(), "patch pods/etcd-1/ephemeralcontainers " + uid);
+        assertThat(api.act(SET_ASIDE)).isInstanceOf(CallOutcome.NotNow.class);
+
+        assertThat(api.report("quorate-helper-1-2", "running").act(SET_ASIDE)).isEqualTo(DONE);
+        assertThat(api.scripts.ran).containsExactly("SetAside in quorate-helper-1-2");
     }
 
     @Test

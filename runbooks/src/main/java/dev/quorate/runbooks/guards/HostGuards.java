@@ -81,7 +81,12 @@ public final class HostGuards {
     /// Checks that there is space for a copy of the member's data next to it. etcd 2 also writes a backup there, which
     /// has its own log segment.
     public Optional<Refusal> checkSpaceForCopy(Generation generation) {
-        var copy = DiskSpace.forCopy(host.facts().memberBytes());
+        return checkSpaceForCopy(generation, host.facts().memberBytes());
+    }
+
+    /// The same for data of this size that is not in place yet.
+    public Optional<Refusal> checkSpaceForCopy(Generation generation, long memberBytes) {
+        var copy = DiskSpace.forCopy(memberBytes);
         var needed = generation == Generation.V2 ? 2 * copy + DiskSpace.LOG_BYTES / 2 : copy;
         return refusals.refuseIf(
                 host.facts().freeBytes() < needed,

@@ -45,11 +45,11 @@ record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refu
                         one.location() instanceof Location.Backup && one.host().equals(Optional.of(place.address())))
                 .toList();
         var found = onHost.stream()
-                .filter(one -> asideOf(one).name().equalsIgnoreCase(ask.word(SLOT)))
+                .filter(one -> asideOf(one).word().equalsIgnoreCase(ask.word(SLOT)))
                 .findFirst()
                 .orElse(null);
         if (found == null) {
-            var names = onHost.stream().map(one -> asideOf(one).name()).toList();
+            var names = onHost.stream().map(one -> asideOf(one).word()).toList();
             return refusals.refuse(
                     RefusalCode.DATA_UNUSABLE,
                     "I could read no backup `" + ask.word(SLOT) + "` on " + place.address() + "."

@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 /// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
 /// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
 /// for `add member`. Pods join at once.
-record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
+///
+/// - `displaced`: the warnings about data that the stop steps set aside
+record DatabaseRestorePlanner(
+        Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen, Remarks displaced) {
     /// `stopSteps`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopSteps) {
         var replaced = Optional.of(chosen.log().cluster());
@@ -114,7 +117,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 cluster.votingSeats(),
                 all.stream().map(Launcher::focus).toList(),
                 remarks(newCluster, genesis),
-                steps);
+                new VolumeSteps(ask, cluster).secure(steps));
     }
 
     /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
@@ -136,6 +139,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
         var remarks = new Remarks.Builder();
         remarks.addAll(describeLoss());
+        remarks.addAll(displaced);
         remarks.add(describeRole()
                 + ". etcd cannot start such a member alone, so I restore its database as a new one-member"
                 + " cluster. Data of the v2 API is not restored.");

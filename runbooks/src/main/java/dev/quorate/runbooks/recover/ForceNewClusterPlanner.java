@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
@@ -52,7 +53,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     Planned plan() {
         if (!chosen.canStartAlone(cluster.seen())) {
-            return new DatabaseRestorePlanner(ask, cluster, refusals, chosen).plan(stopSteps());
+            return new DatabaseRestorePlanner(ask, cluster, refusals, chosen, warnOfDisplacedData()).plan(stopSteps());
         }
         if (findVersion().isEmpty()) {
             return new RecoveryGuards(refusals, cluster)
@@ -86,7 +87,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .or(() -> chosen.place()
                         .asHost()
                         .flatMap(host -> new HostGuards(refusals, cluster.seen(), host)
-                                .checkSpaceForCopy(cluster.generation())));
+                                .checkSpaceForCopy(
+                                        cluster.generation(),
+                                        chosen.backup().isPresent()
+                                                ? databaseBytes() + DiskSpace.LOG_BYTES
+                                                : host.facts().memberBytes())));
     }
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
@@ -167,6 +172,16 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .toList();
     }
 
+    private Remarks warnOfDisplacedData() {
+        return new Remarks(displacedHosts().stream()
+                .map(place -> Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        "This plan gives up the data on " + place.address()
+                                + ", which may have writes that the recovered cluster will lack. It is moved"
+                                + " aside, not deleted."))
+                .toList());
+    }
+
     private Optional<SplitBrainRecovery> findSplitRecovery() {
         return SplitBrainRecovery.of(cluster, chosenHost());
     }
@@ -202,13 +217,13 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var steps = new ArrayList<>(stopSteps(otherHosts()));
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
         findBackupHostToDisable().ifPresent(host -> steps.addFirst(HostSteps.disableUnit(host, Risk.DISASTER)));
+        var displacedSuffix = cluster.fileSuffix() + KeptCopies.DISPLACED;
         if (chosen.backup().isPresent()) {
-            steps.addAll(BackupRecovery.moveIntoPlace(chosen, cluster.fileSuffix()));
+            steps.addAll(BackupRecovery.moveIntoPlace(chosen, displacedSuffix));
         } else {
             steps.addAll(volumes().verifySource(chosen));
         }
-        displacedHosts()
-                .forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
+        displacedHosts().forEach(place -> steps.add(HostSteps.moveDataAside(place, displacedSuffix, Risk.DISASTER)));
         // The check compares revisions. What the other side of a break loses is on the card.
         var rivals = cluster.survivors().stream()
                 .filter(one ->
@@ -311,12 +326,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var remarks = new Remarks.Builder();
 
         remarks.add(chosen.backup().isPresent() ? BackupRecovery.describe(chosen, cluster.seen()) : describeLoss());
-        displacedHosts()
-                .forEach(place -> remarks.add(
-                        Remark.Kind.DATA_RISK,
-                        "This plan gives up the data on " + place.address()
-                                + ", which may have writes that the recovered cluster will lack. It is moved"
-                                + " aside, not deleted."));
+        remarks.addAll(warnOfDisplacedData());
         new V2Backups(cluster.seen())
                 .findRestoredOn(chosenHost())
                 .filter(_ ->

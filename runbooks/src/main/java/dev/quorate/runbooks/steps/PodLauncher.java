@@ -189,6 +189,10 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         var all = new ArrayList<>(actions);
         var first = actions.getFirst();
         if (first.replacesData() || first instanceof PodAction.LockVolume) {
+            if (step.action() instanceof PodAction.StartInPod) {
+                // The start has lifted the lock.
+                all.addFirst(new PodAction.LockVolume(target(), pod.dataDirectory(), true));
+            }
             all.addFirst(new PodAction.HoldPod(target(), Optional.empty()));
         } else if (!(first instanceof PodAction.DiscardSnapshot
                 || (first instanceof PodAction.ReleasePod && !pod.host().isUp()))) {

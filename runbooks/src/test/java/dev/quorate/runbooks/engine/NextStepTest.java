@@ -44,6 +44,23 @@ class NextStepTest {
     }
 
     @Test
+    void a_member_that_was_removed_on_purpose_is_a_note_that_says_how_it_returns() throws InterruptedException {
+        try (var bot = new TestBot(4)) {
+            follows(bot, "remove member 10.0.1.4");
+
+            var answer = bot.answer("alice", "diagnose");
+
+            assertThat(answer)
+                    .startsWith("prod-eu is healthy")
+                    .contains("10.0.1.4 is in my configuration, but no longer");
+            var add = answer.lines().map(String::strip).filter(line -> line.startsWith("add member"));
+            assertThat(follows(bot, add.findFirst().orElseThrow()))
+                    .startsWith("done: ")
+                    .contains("4 of 4 members");
+        }
+    }
+
+    @Test
     void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block()
             throws InterruptedException {
         try (var bot = new TestBot(5)) {

@@ -30,11 +30,11 @@ class HardNightsTest {
         88285  | one history begins in the second of another's end    | may have served clients separately
         93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
         98981  | the member that an undo removes has become leader    | stays in the cluster, and serves clients
-        200096 | a removed member has more than the snapshot          | move the backup into place
+        200096 | a removed member has more than the snapshot          | is a backup at revision
         200298 | a recovery needs a higher quota on every host        | 10.0.1.2 and 10.0.1.3, raise quota-backend-bytes
-        200310 | a recovery's backup has more than its survivor       | move the backup into place
+        200310 | a recovery's backup has more than its survivor       | is a backup at revision
         701249 | one host has another version and a low quota         | raise quota-backend-bytes
-        702186 | a backup has more than the survivor, which runs      | move the backup into place
+        702186 | a backup has more than the survivor, which runs      | is a backup at revision
         702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.
         702907 | a restore meets another version and a low quota      | raise quota-backend-bytes
         703323 | an abort skips the stop of a learner without a quota | done: recover cluster

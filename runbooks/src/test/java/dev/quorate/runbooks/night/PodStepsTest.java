@@ -143,7 +143,7 @@ class PodStepsTest {
 
             assertThat(verdict.violations()).as(verdict::toString).isEmpty();
             assertThat(verdict.toString())
-                    .contains("that restore was not finished", "move the backup into place")
+                    .contains("that restore was not finished", " backup member.")
                     .doesNotContain("To use that copy instead");
         }
     }

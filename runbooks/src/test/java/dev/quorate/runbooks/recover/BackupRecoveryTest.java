@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /// `recover cluster from X backup DIR` on hosts. The backup has ten writes that the only survivor lacks.
 class BackupRecoveryTest {
-    private static final String ASK = "recover cluster from 10.0.1.2 backup member.quorate-20261122T020000Z";
+    private static final String SUFFIX = "quorate-20261122T020000Z";
+    private static final String ASK = "recover cluster from 10.0.1.2 backup member." + SUFFIX;
 
     private final TestBot bot = new TestBot(3);
 
@@ -25,26 +26,25 @@ class BackupRecoveryTest {
         bot.close();
     }
 
-    private List<Integer> setNewestDataAside() throws InterruptedException {
+    private List<Integer> setNewestDataAside(String suffix) throws InterruptedException {
         bot.cluster.kill(1);
         IntStream.range(0, 10).forEach(_ -> bot.cluster.write());
         bot.answer("alice", "health");
         var writes = bot.cluster.writesOn(2);
         bot.cluster.kill(2);
         bot.cluster.wipeMemberData(3);
-        setAside();
+        setAside(suffix);
         return writes;
     }
 
-    private void setAside() {
+    private void setAside(String suffix) {
         var _ = bot.cluster.execute(
-                new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", "quorate-20261122T020000Z"),
-                Duration.ZERO);
+                new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", suffix), Duration.ZERO);
     }
 
     @Test
     void the_advised_plan_moves_the_backup_into_place_and_all_members_get_its_writes() throws InterruptedException {
-        var writes = setNewestDataAside();
+        var writes = setNewestDataAside(SUFFIX);
         assertThat(bot.answer("alice", "diagnose")).endsWith(ASK).doesNotContain("mv -");
 
         bot.runs(ASK);
@@ -56,7 +56,7 @@ class BackupRecoveryTest {
 
     @Test
     void an_abort_leaves_the_backup_where_it_was() throws InterruptedException {
-        setNewestDataAside();
+        setNewestDataAside(SUFFIX);
         bot.interceptor.before("CopyData", () -> bot.stops("alice"));
         bot.runs(ASK);
         bot.awaits(RunState.STOPPED);
@@ -67,9 +67,21 @@ class BackupRecoveryTest {
     }
 
     @Test
+    void a_name_that_no_command_can_have_is_advised_in_a_form_that_works() throws InterruptedException {
+        var writes = setNewestDataAside("2026-11-22T02:00:00+01:00");
+        var ask = "recover cluster from 10.0.1.2 backup member.2026-11-22T02:00:00_01:00";
+
+        assertThat(bot.answer("alice", "diagnose")).contains(ask);
+        bot.runs(ask);
+
+        bot.awaits(RunState.DONE);
+        assertThat(bot.cluster.writesOn(1)).containsAll(writes);
+    }
+
+    @Test
     void an_older_backup_is_refused() throws InterruptedException {
         bot.cluster.kill(2);
-        setAside();
+        setAside(SUFFIX);
         IntStream.range(0, 10).forEach(_ -> bot.cluster.write());
         bot.cluster.kill(1);
         bot.cluster.wipeMemberData(3);
@@ -79,7 +91,7 @@ class BackupRecoveryTest {
 
     @Test
     void an_unknown_name_is_refused_with_those_that_exist() throws InterruptedException {
-        setNewestDataAside();
+        setNewestDataAside(SUFFIX);
 
         assertThat(bot.refusal("alice", "recover cluster from 10.0.1.2 backup member.old because I say so"))
                 .contains("I found member.quorate-20261122T020000Z there");
@@ -88,7 +100,7 @@ class BackupRecoveryTest {
     @Test
     void a_cluster_that_has_its_data_is_not_stopped_for_a_backup() throws InterruptedException {
         bot.cluster.kill(2);
-        setAside();
+        setAside(SUFFIX);
 
         assertThat(bot.refusal("alice", ASK + " because I say so")).contains("has not lost its quorum");
     }

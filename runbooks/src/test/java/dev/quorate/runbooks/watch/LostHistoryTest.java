@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
@@ -211,7 +212,7 @@ final class LostHistoryTest {
         assertThat(bot.message().text()).doesNotContain("Resolved");
         assertThat(ask("diagnose"))
                 .contains("some of its data is missing", good)
-                .doesNotContain("move the backup into place");
+                .doesNotContain("is a backup at revision");
     }
 
     @ParameterizedTest(name = "with a snapshot: {0}")
@@ -231,14 +232,67 @@ final class LostHistoryTest {
         write(120);
         bot.seconds(20);
 
-        assertThat(ask("diagnose"))
-                .containsSubsequence(LOST, backup, "move the backup into place", "recover cluster from 10.0.1.1");
+        var recovery = "recover cluster from 10.0.1.1 backup member." + backup;
+        assertThat(ask("diagnose")).containsSubsequence(LOST, recovery);
 
-        bot.cluster().kill(1);
-        change(new Action.SetAside(FIRST, DATA, "older"));
-        change(new Action.PutBack(FIRST, DATA, backup));
-        bot.runs("recover cluster from 10.0.1.1");
+        bot.runs(recovery);
         assertOldWritesAreServed();
+    }
+
+    @Test
+    void the_data_that_a_recovery_has_replaced_is_no_source_after_the_next_accident() throws InterruptedException {
+        bot.cluster().kill(1);
+        change(new Action.SetAside(FIRST, DATA, "bak"));
+        comeBackEmpty(2, 3);
+        bot.cluster().revive(1);
+        write(120);
+        bot.seconds(20);
+        bot.site().hosts().before("CopyData", () -> bot.clock.advance(Duration.ofSeconds(2)));
+        bot.runs("recover cluster from 10.0.1.1 backup member.bak");
+        oldWrites.addAll(write(5));
+        bot.seconds(20);
+        assertThat(ask("health")).startsWith(HEALTHY);
+
+        for (var member : List.of(1, 2)) {
+            bot.cluster().kill(member);
+            change(new Action.SetAside(new Address("10.0.1." + member), DATA, "damaged"));
+        }
+
+        assertThat(ask("diagnose")).endsWith("recover cluster from 10.0.1.3");
+        bot.runs("recover cluster from 10.0.1.3");
+        assertOldWritesAreServed();
+    }
+
+    @Test
+    void a_cluster_that_no_plan_can_restore_is_offered_its_keys() throws InterruptedException {
+        bot.runs("save snapshot");
+        var snapshot = newestSnapshot();
+        bot.site().hosts().viewsAs = LostHistoryTest::showInCompose;
+        comeBackEmpty(1, 2, 3);
+        bot.seconds(20);
+
+        assertThat(ask("diagnose"))
+                .containsSubsequence(LOST, "restore keys * from " + snapshot, "restore the whole cluster yourself");
+    }
+
+    private static HostView showInCompose(HostView view) {
+        var facts = view.seen().orElseThrow();
+        return new HostView.Reached(
+                view.address(),
+                view.evidence(),
+                new HostView.Facts(
+                        facts.machineId(),
+                        facts.bootId(),
+                        facts.hostName(),
+                        facts.skew(),
+                        new HostView.Foreign("Docker Compose"),
+                        facts.data(),
+                        facts.freeBytes(),
+                        facts.memberBytes(),
+                        facts.etcdVersion(),
+                        facts.tools(),
+                        facts.symptoms(),
+                        facts.toolVersions()));
     }
 
     private void change(Action.OnHost action) {
@@ -300,7 +354,8 @@ final class LostHistoryTest {
         machines.reconnect(3);
         assertThat(ask("diagnose"))
                 .contains("Do you want to keep the data of 10.0.1.3?", "recover cluster from 10.0.1.3");
-        assertThat(bot.reply("alice", "preview recover cluster from 10.0.1.1")).isInstanceOf(Notice.Refused.class);
+        assertThat(preview("recover cluster from 10.0.1.1").remarks())
+                .anyMatch(remark -> remark.startsWith("WARNING: This plan gives up the data on 10.0.1.3"));
 
         bot.runs("recover cluster from 10.0.1.3");
         assertOldWritesAreServed();

@@ -71,6 +71,11 @@ public final class ScriptArguments {
                 && isAlphanumericOr(text, "._-");
     }
 
+    /// Accepts what follows `member.` in any directory that the bot can read, such as the output of `date -Iseconds`.
+    public static boolean isBackupSuffix(String text) {
+        return !text.isEmpty() && !text.contains("/") && isPath("/member." + text);
+    }
+
     /// Accepts only our own drop-ins of this unit, which vanish at the next boot. We write and remove no others.
     public static boolean isOurDropIn(String path, String unit) {
         var start = "/run/systemd/system/" + unit + ".d/zz-quorate-";

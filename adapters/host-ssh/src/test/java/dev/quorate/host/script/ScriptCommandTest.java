@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,8 @@ final class ScriptCommandTest {
         assertThat(ScriptArguments.isNameSuffix("quorate-7f3a")).isTrue();
         assertThat(ScriptArguments.isNameSuffix("../x")).isFalse();
         assertThat(ScriptArguments.isNameSuffix("-x")).isFalse();
+        assertThat(ScriptArguments.isBackupSuffix("2026-11-22T02:00:00+00:00")).isTrue();
+        assertThat(List.of("", "x/../y", "a b", "$(x)")).noneMatch(ScriptArguments::isBackupSuffix);
     }
 
     @Test

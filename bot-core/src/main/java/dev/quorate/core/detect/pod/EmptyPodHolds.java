@@ -111,6 +111,7 @@ public record EmptyPodHolds(ClusterState seen) {
                 + " 2>/dev/null | grep -qx ok";
         var hold = set.kubectl(
                 "set image pod/" + pod.name() + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
-        return "for i in $(seq " + WAIT_SECONDS + "); do " + isNext + " && " + hold + " && break; sleep 1; done";
+        return "for i in $(seq " + WAIT_SECONDS + "); do " + isNext + " && " + hold + " && break; sleep 1; [ $i -lt "
+                + WAIT_SECONDS + " ] || echo '" + pod.name() + " is NOT held. Run this line again.'; done";
     }
 }

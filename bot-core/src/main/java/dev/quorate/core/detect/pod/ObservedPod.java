@@ -438,13 +438,15 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// A survivor takes the snapshot of a leader that lacks its writes, once that leader's log is longer than its own.
     /// Empty if the hold would run a hook that may delete the data.
     public Optional<Cure> holdAgainstLeader() {
-        return isHeld()
-                        || !isLeftOutOfLoss()
-                        || leavesAtStop()
-                        || new PreStopHook(this).findDoubt().isPresent()
+        return isHeld() || !isLeftOutOfLoss() || !stopsWithoutHarm()
                 ? Optional.empty()
                 : Optional.of(hold(
                         "Hold " + name() + " down now, before the leader overwrites its data. It serves no client:"));
+    }
+
+    /// Whether no preStop hook may remove the member, or delete its data.
+    public boolean stopsWithoutHarm() {
+        return !leavesAtStop() && new PreStopHook(this).findDoubt().isEmpty();
     }
 
     /// Empty unless an operator owns the StatefulSet. It would fight any repair by hand.
