@@ -61,6 +61,11 @@ public record Symptoms(
         return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate, blockedPorts);
     }
 
+    public Symptoms ownedBy(SortedSet<String> users) {
+        return new Symptoms(
+                absentMounts, users, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts);
+    }
+
     /// Returns a copy with the blocked ports between this member and the others.
     public Symptoms cutOffBy(List<BlockedPort> blocked) {
         return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blocked);

@@ -56,6 +56,18 @@ class LostClaimsTest {
     }
 
     @Test
+    void a_claim_is_new_although_the_cluster_has_served_once_more_after_it_was_made() throws InterruptedException {
+        stage.pods.deleteClaim(0);
+        stage.pods.evict(0);
+        stage.pods.kill(0);
+        pass(4);
+
+        loseClaims(2, List.of(2));
+
+        assertHoldsComeFirst(bot.answer("alice", "diagnose"));
+    }
+
+    @Test
     void any_other_question_gets_the_holds_and_the_recovery() throws InterruptedException {
         loseClaims(20);
 
@@ -78,9 +90,13 @@ class LostClaimsTest {
     }
 
     private void loseClaims(int seconds) throws InterruptedException {
+        loseClaims(seconds, List.of(0, 2));
+    }
+
+    private void loseClaims(int seconds, List<Integer> ordinals) throws InterruptedException {
         bot.answer("alice", "health");
         pass(1);
-        for (var ordinal : List.of(0, 2)) {
+        for (var ordinal : ordinals) {
             stage.pods.deleteClaim(ordinal);
             stage.pods.evict(ordinal);
             stage.pods.kill(ordinal);

@@ -108,7 +108,11 @@ public final class HostFactsParser {
                 findDataDirectory().map(this::sumDataFileBytes).orElse(0L),
                 fullFacts.etcdVersion(),
                 fullFacts.tools(),
-                fullFacts.symptoms(),
+                // A step may just have moved other files into place.
+                findDataDirectory()
+                        .map(path ->
+                                fullFacts.symptoms().ownedBy(parseSymptoms(path).owners()))
+                        .orElse(fullFacts.symptoms()),
                 fullFacts.toolVersions(),
                 parseDependents()));
     }

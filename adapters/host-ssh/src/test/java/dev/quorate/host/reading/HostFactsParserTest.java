@@ -58,6 +58,18 @@ final class HostFactsParserTest {
     }
 
     @Test
+    void a_brief_observation_shows_the_owner_of_files_that_were_just_moved_into_place() {
+        var report = "boot\0b00f\0directory\0/data\0mode\0" + "700 etcd 1 1 8%s\0end\0\0";
+        var empty = reading(report.formatted(""), Optional.of("/data")).parseFacts(MIDDLE);
+
+        var moved = reading(report.formatted("\n700 root 1 1 8"), Optional.of("/data"))
+                .updateFacts(empty);
+
+        assertThat(empty.ownersBesides("etcd")).isEmpty();
+        assertThat(moved.orElseThrow().ownersBesides("etcd")).containsExactly("root");
+    }
+
+    @Test
     void a_tool_has_a_version_of_its_own() {
         var report = new ScriptOutput(List.of(
                 new ScriptOutput.Pair("tool", "/usr/bin/etcdctl"),

@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 
 /// A host that is a pod of a StatefulSet.
 public record ObservedPod(ObservedHost host, PodFacts facts) {
+    /// Pods end one after the other, so the cluster may still serve for a moment after the first has its new claim.
+    private static final Duration CLAIM_OVERLAP = Duration.ofSeconds(10);
+
     /// kubelet repeats an event at least every five minutes while its cause lasts.
     private static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -245,12 +248,15 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return List.of(WipedDataCause.DATA_WIPED, EmptyStartCause.VOTES_EMPTY).contains(cause.code());
     }
 
-    /// Whether its claim was made after the cluster last served its data. A bot that has never seen the cluster
-    /// compares the claims with each other.
+    /// Whether its claim has never had a volume, or was made after the cluster last served its data. A bot that has
+    /// never seen the cluster compares the claims with each other.
     boolean hasNewClaim() {
         var created = facts.claim().flatMap(PodFacts.Claim::created).orElse(null);
         if (created == null) {
             return false;
+        }
+        if (facts.claim().orElseThrow().phase().equals("Pending")) {
+            return true;
         }
         var lastSeen = seen().lineage()
                 .continuity()
@@ -258,7 +264,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .map(HistoryBreak::lost)
                 .or(seen()::before);
         if (lastSeen.isPresent()) {
-            return created.isAfter(lastSeen.get().at());
+            return created.plus(CLAIM_OVERLAP).isAfter(lastSeen.get().at());
         }
         return isRecent(created)
                 && all(seen())
