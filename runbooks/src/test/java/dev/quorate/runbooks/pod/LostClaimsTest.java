@@ -55,14 +55,15 @@ class LostClaimsTest {
         assertThat(stage.remarks()).anyMatch(remark -> remark.contains("may have served clients as an empty cluster"));
     }
 
-    @Test
-    void a_claim_is_new_although_the_cluster_has_served_once_more_after_it_was_made() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void a_claim_is_new_although_the_cluster_has_served_once_more_after_it_was_made(int seconds) throws InterruptedException {
         stage.pods.deleteClaim(0);
         stage.pods.evict(0);
         stage.pods.kill(0);
-        pass(4);
+        pass(seconds);
 
-        loseClaims(2, List.of(2));
+        loseClaims(0, List.of(2));
 
         assertHoldsComeFirst(bot.answer("alice", "diagnose"));
     }
