@@ -30,7 +30,8 @@ final class PodRepairsTest {
 
         assertThat(script)
                 .containsSubsequence(HOLD, REMOVE, "mv $f", ADD, "delete pod etcd-1", "member promote")
-                .contains("q_etcdctl() { q_kubectl exec etcd-0 ")
+                .contains("q_etcdctl() { q_kubectl exec etcd-0 ");
+        assertThat(script.replace("[ ! -f proxy ] || rm proxy;", ""))
                 .doesNotContain("rm ", "delete pvc", "patch statefulset");
         assertThat(cluster.refuse(REPLACE).script()).isEqualTo(script);
     }

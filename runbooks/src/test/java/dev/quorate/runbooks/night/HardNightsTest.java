@@ -30,7 +30,7 @@ class HardNightsTest {
         88285  | one history begins in the second of another's end    | may have served clients separately
         93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
         98981  | the member that an undo removes has become leader    | stays in the cluster, and serves clients
-        200096 | a removed member has more than the snapshot          | is a backup at revision
+        200096 | a removed member has more than the snapshot          | move the backup into place
         200298 | a recovery needs a higher quota on every host        | 10.0.1.2 and 10.0.1.3, raise quota-backend-bytes
         200310 | a recovery's backup has more than its survivor       | is a backup at revision
         701249 | one host has another version and a low quota         | raise quota-backend-bytes

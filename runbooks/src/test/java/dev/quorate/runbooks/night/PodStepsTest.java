@@ -136,15 +136,15 @@ class PodStepsTest {
     }
 
     @Test
-    void the_old_data_outranks_a_restore_that_an_abort_could_not_undo() {
+    void an_abort_undoes_a_restore_although_the_node_has_rebooted() {
         var night = PodNights.draw(PodNights.FIRST_SEED + 57_000_093);
         try (var stage = new PodStage(night)) {
             var verdict = Operator.play(night, stage);
 
             assertThat(verdict.violations()).as(verdict::toString).isEmpty();
             assertThat(verdict.toString())
-                    .contains("that restore was not finished", " backup member.")
-                    .doesNotContain("To use that copy instead");
+                    .containsSubsequence("* reboot", "aborted: All changes were undone", "Wait a minute", "is healthy")
+                    .doesNotContain("`lost`");
         }
     }
 

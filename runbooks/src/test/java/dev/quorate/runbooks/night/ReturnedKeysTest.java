@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -60,6 +61,22 @@ final class ReturnedKeysTest {
             assertThat(ask(stage, "restore cluster from latest because it is empty")
                             .remarks())
                     .contains("This restore brings back " + (hasLog ? 26 : 23) + " keys, changes 2 and removes 4.");
+        }
+    }
+
+    @Test
+    void without_a_quorum_the_answer_from_the_change_log_is_followed_by_the_next_step() {
+        try (var stage = emptied(true, 0)) {
+            stage.cluster.kill(1);
+            var room = new Room(stage);
+            room.readUnread();
+
+            room.say("alice", "changes");
+
+            assertThat(room.await(line -> line.text().contains("change log"), Runs.ANSWER))
+                    .isPresent();
+            assertThat(room.await(line -> line.text().contains(RESTORE), Runs.ANSWER))
+                    .hasValueSatisfying(line -> assertThat(line.text()).startsWith("prod-eu is without quorum"));
         }
     }
 

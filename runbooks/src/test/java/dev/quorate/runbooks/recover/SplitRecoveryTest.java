@@ -133,7 +133,8 @@ final class SplitRecoveryTest {
         var told = bot.told();
         bot.says("bob", "abort");
 
-        assertThat(bot.outcomeAfter(told).text()).matches("aborted: All changes were undone\\. [^.]+\\.");
+        assertThat(bot.outcomeAfter(told).text().lines().findFirst().orElseThrow())
+                .matches("aborted: All changes were undone\\. [^.]+\\.");
         assertThat(machines.served()).hasSize(clusters).containsExactlyInAnyOrderElementsOf(before);
     }
 

@@ -192,8 +192,9 @@ class SurvivorWithoutVoteTest {
             assertThat(runs(bot, ASK)).startsWith("stopped");
 
             assertThat(aborts(bot))
-                    .isEqualTo("aborted: All changes were undone. I cannot connect to any member now."
-                            + "\netcd stays locked on 10.0.1.3, so only a plan can start it.");
+                    .startsWith("aborted: All changes were undone. I cannot connect to any member now."
+                            + "\netcd stays locked on 10.0.1.3, so only a plan can start it.")
+                    .endsWith("`" + ASK + "`");
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
             assertThat(revisionOnDisk(bot)).isEqualTo(revision);

@@ -28,6 +28,7 @@ public record AbsentPodCures(ClusterState seen) {
         }
         var starting = absent.stream()
                 .filter(pod -> pod.host().isUp()
+                        || (pod.isTerminating() && !pod.isNodeLost() && RolloutCause.isBeingReplaced(pod))
                         || DownPodDetector.findCause(pod)
                                 .filter(DownPodDetector::isPodStarting)
                                 .isPresent())

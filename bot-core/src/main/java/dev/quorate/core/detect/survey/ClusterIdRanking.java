@@ -8,9 +8,12 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.detect.survey.Candidate.Condition;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Tells which cluster id gives way, where the members' logs have several.
-record ClusterIdRanking(ClusterState seen, List<Candidate> members) {
+///
+/// - `displaced`: the hosts whose data the advised recovery sets aside
+record ClusterIdRanking(ClusterState seen, List<Candidate> members, Supplier<List<Address>> displaced) {
 
     boolean isOutdated(Address host) {
         var all = members.stream().filter(Candidate::hasLog).toList();
@@ -21,11 +24,13 @@ record ClusterIdRanking(ClusterState seen, List<Candidate> members) {
     }
 
     /// An unread volume is assumed to have the current cluster id. If it is damaged, that must not rule out older data
-    /// that was read, because nobody can move its files aside before a run has given it a helper.
+    /// that was read, because nobody can move its files aside before a run has given it a helper. Nor must unusable
+    /// data that the recovery sets aside.
     private boolean isDamagedRival(Candidate one, List<Candidate> logs) {
-        return one.condition() == Condition.DAMAGED
-                && seen.data(one.host().orElseThrow()).isEmpty()
-                && logs.stream().anyMatch(other -> copyOrId(other).isOutdatedBy(copyOrId(one)));
+        var host = one.host().orElseThrow();
+        var isUnread = one.condition() == Condition.DAMAGED && seen.data(host).isEmpty();
+        return logs.stream().anyMatch(other -> copyOrId(other).isOutdatedBy(copyOrId(one)))
+                && (isUnread || (one.isObstacle() && displaced.get().contains(host)));
     }
 
     private boolean givesWay(Candidate own, Candidate rival, List<Candidate> logs) {

@@ -461,6 +461,7 @@ public final class Survey {
     /// Whether the data on this host has a cluster id that gives way to that of another member. Logs under different
     /// ids cannot work together.
     public boolean hasOutdatedId(Address host) {
-        return new ClusterIdRanking(seen, members).isOutdated(host);
+        return new ClusterIdRanking(seen, members, () -> listDisplacedBy(Location.OnMember.class::isInstance))
+                .isOutdated(host);
     }
 }

@@ -71,6 +71,10 @@ final class Sockets extends FlushingServer {
                         "connection_info",
                         Json.of("app_id", Workspace.APP)));
         deliveries.open(carrier);
+        // The hello is out, so a test may have cut the socket already.
+        if (!open.containsKey(socket)) {
+            deliveries.closed(carrier);
+        }
         hellos.incrementAndGet();
     }
 
