@@ -38,7 +38,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
                 && (action.replacesData() || action.as(Action.CommitLog.class).isPresent());
         var awaitsBackup = plan.steps().stream()
                 .skip(attempt.mark().step() - 1L)
-                .anyMatch(step -> step.action() instanceof Action.PutBack);
+                .anyMatch(step -> step.action().as(Action.PutBack.class).isPresent());
         return !hasBegunStart(progress)
                 && !awaitsBackup
                 && (writesToSurvivor || action.effects().runsUnit());

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.HostCheck;
@@ -70,7 +71,8 @@ record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refu
             return refusals.refuse(
                     RefusalCode.DATA_UNUSABLE,
                     "I cannot tell to which member and cluster " + backup.path() + " belongs.",
-                    Remedy.of(DataMove.adviseBackupByHand(backup, seen())));
+                    Remedy.of(DataMove.adviseBackupByHand(
+                            backup, new RebuildCommands(seen()).recover(backup.host()), seen())));
         }
         return new ForceNewClusterPlanner(
                         ask,

@@ -125,11 +125,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
         steps.addAll(rejoin.steps(joinings, hostsToDisable()));
         return new Plan(
-                "recover cluster " + ask.cluster() + " from "
+                "recover cluster " + ask.cluster() + " from " + chosenHost()
                         + chosen.backup()
-                                .map(BotCommand::recover)
-                                .map(BotCommand::object)
-                                .orElse(chosenHost().value()),
+                                .map(backup -> " " + BotCommand.BACKUP + " " + backup.word())
+                                .orElse(""),
                 ask,
                 chosen.log().cluster(),
                 knownVersion().describe(),

@@ -57,7 +57,8 @@ class LostClaimsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void a_claim_is_new_although_the_cluster_has_served_once_more_after_it_was_made(int seconds) throws InterruptedException {
+    void a_claim_is_new_although_the_cluster_has_served_once_more_after_it_was_made(int seconds)
+            throws InterruptedException {
         stage.pods.deleteClaim(0);
         stage.pods.evict(0);
         stage.pods.kill(0);

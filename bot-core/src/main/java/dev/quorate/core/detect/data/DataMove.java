@@ -2,6 +2,7 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -10,7 +11,6 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.ObservedHost;
-import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class DataMove {
     }
 
     /// Advises to put a backup in the place of its host's data, where no plan can, and then to recover from it.
-    public static List<Cure> adviseBackupByHand(AsideCopy backup, ClusterState seen) {
+    public static List<Cure> adviseBackupByHand(AsideCopy backup, BotCommand recovery, ClusterState seen) {
         var host = backup.host();
         var lines = new ArrayList<String>();
         findFocus(host, seen).ifPresent(focus -> {
@@ -51,8 +51,7 @@ public final class DataMove {
         var cures = new ArrayList<>(new StopAdvice(host, seen)
                 .before("", "move the backup into place, but do not start etcd. This deletes nothing.", lines));
         cures.add(new Cure.Command(
-                "Then rebuild the cluster from that data. Writes that are not in it will be lost.",
-                new RebuildCommands(seen).recover(host)));
+                "Then rebuild the cluster from that data. Writes that are not in it will be lost.", recovery));
         return cures;
     }
 
