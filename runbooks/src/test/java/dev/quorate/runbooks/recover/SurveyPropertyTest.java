@@ -73,11 +73,15 @@ final class SurveyPropertyTest {
 
             assertThat(other).as("seed %d", seed).hasSameSizeAs(one);
             if (one.size() == 1) {
-                assertThat(other.getFirst().source().copy())
-                        .as("seed %d", seed)
-                        .isEqualTo(one.getFirst().source().copy());
+                assertThat(describeData(other.getFirst())).as("seed %d", seed).isEqualTo(describeData(one.getFirst()));
             }
         });
+    }
+
+    /// Two logs with the same end have the same writes, however many of them each member has applied.
+    private static List<Object> describeData(WayOut.Rebuild way) {
+        var copy = way.source().copy().orElseThrow();
+        return List.of(copy.source(), copy.extent().revision(), copy.end());
     }
 
     private static void forSomeTime(LongConsumer property) {
