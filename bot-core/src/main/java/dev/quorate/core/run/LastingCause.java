@@ -1,7 +1,6 @@
 package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
@@ -43,7 +42,7 @@ public record LastingCause(Finding finding, boolean isCertain) {
             // Its start would end the outage, however long the others stay away.
             return finding.cures().stream().anyMatch(cure -> cure.startsAnyOf(Set.of(host)))
                             && seen.unit(host).isPresent()
-                            && lacksOneVote(run, seen)
+                            && oneStartGivesMajority(run, seen)
                     ? Optional.of(new LastingCause(finding, true))
                     : Optional.empty();
         }
@@ -58,12 +57,13 @@ public record LastingCause(Finding finding, boolean isCertain) {
         };
     }
 
-    private static boolean lacksOneVote(RunProgress run, ClusterState seen) {
+    private static boolean oneStartGivesMajority(RunProgress run, ClusterState seen) {
         var start = run.plan().start();
-        var voters = start.seats().stream().filter(Arithmetic.Seat::voter).toList();
-        var answering =
-                voters.stream().filter(seat -> seen.findAnswerAt(seat.address()).isPresent());
-        return start.quorum().holds() && 2 * (answering.count() + 1) > voters.size();
+        var answering = start.seats().stream()
+                .filter(seat ->
+                        seat.voter() && seen.findAnswerAt(seat.address()).isPresent())
+                .count();
+        return start.quorum().holds() && answering + 1 >= start.quorum().majority();
     }
 
     private static boolean hasRebooted(RunProgress run, Address host, ClusterState seen) {
