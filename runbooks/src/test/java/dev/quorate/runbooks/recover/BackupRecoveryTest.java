@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
@@ -76,6 +77,13 @@ class BackupRecoveryTest {
 
         bot.awaits(RunState.DONE);
         assertThat(bot.cluster.writesOn(1)).containsAll(writes);
+    }
+
+    @Test
+    void data_that_a_recovery_has_displaced_is_not_advised_although_it_is_the_newest() throws InterruptedException {
+        setNewestDataAside(SUFFIX + KeptCopies.DISPLACED);
+
+        assertThat(bot.answer("alice", "diagnose")).endsWith("recover cluster from 10.0.1.1");
     }
 
     @Test
