@@ -115,8 +115,7 @@ final class PermitRulesTest {
     }
 
     private static boolean changesKeys(JavaAccess<?> access) {
-        return calls(access, KeyValueWriter.class, "putIfAbsent")
-                || calls(access, KeyValueWriter.class, "deleteIfUnchanged");
+        return calls(access, KeyValueWriter.class, "commit");
     }
 
     @Test

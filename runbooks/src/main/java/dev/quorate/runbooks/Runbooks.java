@@ -18,6 +18,7 @@ import dev.quorate.runbooks.grow.AddMembers;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
 import dev.quorate.runbooks.keys.RestoreKeys;
+import dev.quorate.runbooks.keys.RevertKeys;
 import dev.quorate.runbooks.move.MoveMember;
 import dev.quorate.runbooks.recover.AcceptDataLoss;
 import dev.quorate.runbooks.recover.RecoverCluster;
@@ -45,6 +46,7 @@ public final class Runbooks {
                 new RecoverCluster(),
                 new RestoreCluster(),
                 new RestoreKeys(),
+                new RevertKeys(),
                 new RestartMember(),
                 new RestartMembers(),
                 new SaveBackup(),

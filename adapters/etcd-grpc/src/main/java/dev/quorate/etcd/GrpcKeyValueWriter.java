@@ -2,7 +2,6 @@ package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.KeyValueWriter;
@@ -20,7 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Sends the transactions of `restore keys`. They are flat, as those of Kubernetes are: older releases of etcd check
+/// Sends the transactions that put keys back. They are flat, as those of Kubernetes are: older releases of etcd check
 /// neither the quota nor the permissions of a nested one.
 final class GrpcKeyValueWriter extends GrpcKeyValueReader implements KeyValueWriter {
 
@@ -29,37 +28,29 @@ final class GrpcKeyValueWriter extends GrpcKeyValueReader implements KeyValueWri
     }
 
     @Override
-    public Result putIfAbsent(List<KeyValueFields> keys) {
+    public Result commit(List<Write> writes) {
         var request = TxnRequest.newBuilder();
-        for (var stored : keys) {
-            var key = toBytes(stored.name());
-            var put = PutRequest.newBuilder()
-                    .setKey(key)
-                    .setValue(ByteString.copyFrom(stored.value().duplicate()));
-            addKey(request, stored.name(), 0, RequestOp.newBuilder().setRequestPut(put));
+        for (var write : writes) {
+            request.addCompare(Compare.newBuilder()
+                            .setKey(toBytes(write.key()))
+                            .setTarget(Compare.CompareTarget.MOD)
+                            .setResult(Compare.CompareResult.EQUAL)
+                            .setModRevision(write.modRevision()))
+                    .addSuccess(toOperation(write))
+                    .addFailure(RequestOp.newBuilder().setRequestRange(withoutValue(write.key())));
         }
         return send(request.build());
     }
 
-    @Override
-    public Result deleteIfUnchanged(List<String> keys, long modRevision) {
-        var request = TxnRequest.newBuilder();
-        for (var key : keys) {
-            var delete = DeleteRangeRequest.newBuilder().setKey(toBytes(key));
-            addKey(request, key, modRevision, RequestOp.newBuilder().setRequestDeleteRange(delete));
+    private static RequestOp.Builder toOperation(Write write) {
+        var key = toBytes(write.key());
+        if (write.value().isEmpty()) {
+            return RequestOp.newBuilder()
+                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
         }
-        return send(request.build());
-    }
-
-    /// The revision of a key that is absent is 0.
-    private static void addKey(TxnRequest.Builder request, String key, long modRevision, RequestOp.Builder change) {
-        request.addCompare(Compare.newBuilder()
-                        .setKey(toBytes(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setResult(Compare.CompareResult.EQUAL)
-                        .setModRevision(modRevision))
-                .addSuccess(change)
-                .addFailure(RequestOp.newBuilder().setRequestRange(withoutValue(key)));
+        var value = ByteString.copyFrom(write.value().get().duplicate());
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value));
     }
 
     private Result send(TxnRequest request) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyPrefixes;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
@@ -13,60 +14,80 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/// Makes a [ChangeSummary], in memory that does not grow with the log. Only its deletions are limited to the
+/// Makes a [ChangeSummary], in memory that does not grow with the log. Only its entries are limited to the
 /// wanted keys, so its counts are good only if all keys are wanted.
 public final class ChangeCounter {
     private static final int MAX_SLICES = 12;
 
-    private final KeyPattern wanted;
     private final Instant from;
     private final Instant to;
     private final long sliceSeconds;
     private final KeyPrefixes names = new KeyPrefixes();
     private final Map<String, ChangeSummary.Prefix> prefixes = new HashMap<>();
     private final SortedMap<Long, ChangeSummary.Slice> slices = new TreeMap<>();
-    private List<ChangeSummary.Deletion> deletions = List.of();
-    private long deletionCount;
+
+    /// A plain word means that one key if there is one, and otherwise a prefix. The finder for the prefix comes last.
+    private final List<ChangeFinder> finders;
 
     /// Changes that follow each other without a gap.
     public interface Changes {
         Optional<ChangeRecord.Received> next() throws IOException;
     }
 
-    public ChangeCounter(KeyPattern wanted, Instant from, Instant to) {
-        this.wanted = wanted;
+    /// The keys of one revision, from which the earlier value of each key is known.
+    public record Base(long revision, Keys keys) {}
+
+    public interface Keys {
+        /// Leaves out what cannot be read.
+        void scan(Predicate<String> isWanted, KeyValueFields.Visitor visitor);
+    }
+
+    public ChangeCounter(KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) {
+        finders = Stream.of(wanted, wanted.asPrefix())
+                .distinct()
+                .map(keys -> new ChangeFinder(keys, kinds, from))
+                .toList();
         this.from = from;
         this.to = to;
         sliceSeconds = Math.max(1, Math.ceilDiv(Duration.between(from, to).toSeconds(), MAX_SLICES));
     }
 
-    /// `leased` has the keys that got their lease before these changes. A plain word means that one key if the changes
-    /// have it, and otherwise a prefix.
-    public void count(Changes changes, LeasedKeys leased) throws IOException {
-        var ofPrefix = new DeletionFinder(wanted.asPrefix(), leased, from);
-        var ofKey = new DeletionFinder(wanted, leased, from);
-        var hasKey = false;
+    /// `leased` has the keys that got their lease before these changes. Changes after the time that is asked for only
+    /// tell whether an undo would still do anything.
+    public void count(Changes changes, Optional<Base> base, LeasedKeys leased) throws IOException {
+        finders.forEach(ChangeFinder::endGroups);
+        var unread = base;
+
         for (var next = changes.next(); next.isPresent(); next = changes.next()) {
+            var change = next.get().change();
+            if (unread.isPresent() && change.revision() > unread.get().revision()) {
+                seed(unread.get());
+                unread = Optional.empty();
+            }
             var at = next.get().at();
-            if (!at.isAfter(to)) {
-                var change = next.get().change();
-                var fields = KeyValueFields.of(change.stored());
-                var prefix = names.findLabel(fields.key());
-                var isRestorable = ofPrefix.add(change, fields, prefix, at);
-                if (!wanted.isPrefix()) {
-                    hasKey |= ofKey.add(change, fields, prefix, at) || wanted.matches(fields.name());
-                }
-                if (!at.isBefore(from)) {
-                    count(change, prefix, isRestorable, at);
-                }
+            var fields = KeyValueFields.of(change.stored());
+            var input = new ChangeFinder.Input(
+                    change, fields, names.findLabel(fields.key()), at, leased.note(fields), !at.isAfter(to));
+            var isRestorable = false;
+            for (var finder : finders) {
+                isRestorable |= finder.add(input);
+            }
+            if (input.isListed() && !at.isBefore(from)) {
+                count(change, input.prefix(), isRestorable, at);
             }
         }
-        var finder = hasKey ? ofKey : ofPrefix;
-        deletions = DeletionFinder.keepNewestAndLargest(deletions, finder.finish());
-        deletionCount += finder.countDeletions();
+        unread.ifPresent(this::seed);
+    }
+
+    private void seed(Base base) {
+        finders.forEach(ChangeFinder::forgetValues);
+        base.keys().scan(finders.getLast()::follows, stored -> finders.forEach(finder -> finder.seed(stored)));
     }
 
     private void count(KeyChange change, String prefix, boolean isRestorable, Instant at) {
@@ -96,11 +117,11 @@ public final class ChangeCounter {
                 .thenComparingLong(one -> one.written() + one.expired())
                 .reversed()
                 .thenComparing(ChangeSummary.Prefix::name);
+        var finder = finders.getFirst().hasWantedKey() ? finders.getFirst() : finders.getLast();
         return new ChangeSummary(
                 prefixes.values().stream().sorted(order).toList(),
                 List.copyOf(slices.values()),
-                deletions,
-                deletionCount,
+                finder.finish(),
                 isComplete);
     }
 }

@@ -2,30 +2,33 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.KubernetesKeys;
+import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.database.CrdKeys;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/// How many keys were written and deleted in a span of time, and the deletions that `restore keys` can undo. It has no
+/// How many keys were written and deleted in a span of time, and the changes that `revert keys` can undo. It has no
 /// value.
 ///
-/// - `prefixes`: those with the most keys in such deletions first, and then those with the most changes
+/// - `prefixes`: those with the most deleted keys first, and then those with the most changes
 /// - `slices`: equal parts of the time, without those in which nothing changed
-/// - `deletions`: the newest and the largest of `deletionCount`, the most important first
 /// - `isComplete`: false if a file was damaged
-public record ChangeSummary(
-        List<Prefix> prefixes, List<Slice> slices, List<Deletion> deletions, long deletionCount, boolean isComplete) {
+public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries entries, boolean isComplete) {
 
     public ChangeSummary {
         prefixes = List.copyOf(prefixes);
         slices = List.copyOf(slices);
-        deletions = List.copyOf(deletions);
     }
 
     /// `expired` are deleted keys that had a lease. They are not among the `deleted`.
     public record Prefix(String name, long written, long deleted, long expired) {
+
         public Prefix plus(Prefix other) {
             return new Prefix(name, written + other.written, deleted + other.deleted, expired + other.expired);
         }
@@ -33,48 +36,66 @@ public record ChangeSummary(
 
     public record Slice(Instant from, long firstRevision, long lastRevision, long written, long deleted) {}
 
-    /// `count` keys without a lease were deleted. `keys` brings them back from the revision `before`.
-    ///
-    /// - `at`: when it began
-    /// - `names`: the first few of them
-    public record Deletion(long before, long count, Instant at, KeyPattern keys, List<KeyPattern> names) {
-        public static final Comparator<Deletion> NEWEST_FIRST = Comparator.comparing(Deletion::at)
-                .thenComparingLong(Deletion::before)
-                .reversed();
+    /// - `ranked`: the newest and the largest of `count` entries, the most important first
+    /// - `burst`: the last changes of several entries that followed each other closely, as those of a script do
+    public record Entries(List<ChangeEntry> ranked, long count, Optional<ChangeEntry> burst) {
 
-        private Optional<String> findNamespaceKey() {
-            return KubernetesKeys.findAnyNamespaceKey(names.getFirst().key());
+        public static final Entries NONE = new Entries(List.of(), 0, Optional.empty());
+
+        /// Returns the largest deletion, joined with those of other kinds of objects in its namespace.
+        ///
+        /// Restored one prefix at a time, the objects without their owners would be collected again.
+        public Optional<ChangeEntry> joinLargestWithItsNamespace() {
+            var deletions = ranked.stream()
+                    .filter(one -> one.counts().keySet().equals(Set.of(ChangeKind.DELETED)))
+                    .filter(one -> one.undo().hasCommand() && one.undo() != ChangeEntry.Undo.CHANGED)
+                    .toList();
+            var largest = deletions.stream()
+                    .max(Comparator.comparingLong(ChangeEntry::count))
+                    .orElse(null);
+            if (largest == null || findNamespaceKey(largest).isEmpty()) {
+                return Optional.empty();
+            }
+            var together = deletions.stream()
+                    .filter(one -> findNamespaceKey(one).equals(findNamespaceKey(largest))
+                            && Duration.between(one.span().at(), largest.span().at())
+                                            .abs()
+                                            .toMinutes()
+                                    < 1)
+                    .sorted(ChangeEntry.NEWEST_FIRST)
+                    .toList();
+            if (together.stream().map(Entries::findFolder).distinct().count() < 2) {
+                return Optional.empty();
+            }
+
+            var first = together.getLast();
+            var last = Collections.max(
+                            together, Comparator.comparingLong(one -> one.span().last()))
+                    .span();
+            return Optional.of(new ChangeEntry(
+                    new ChangeEntry.Span(
+                            first.span().before(), last.last(), first.span().at(), last.end(), false),
+                    Map.of(
+                            ChangeKind.DELETED,
+                            together.stream().mapToLong(ChangeEntry::count).sum()),
+                    new KeyPattern(findNamespaceKey(largest).orElseThrow(), false),
+                    first.names(),
+                    first.previous(),
+                    ChangeEntry.Undo.READY,
+                    false));
         }
 
-        private String findFolder() {
-            var key = names.getFirst().key();
+        private static Optional<String> findNamespaceKey(ChangeEntry entry) {
+            var key = entry.names().getFirst().key();
+            return CrdKeys.findObjectPrefix(entry.keys().key()).isPresent()
+                    ? Optional.empty()
+                    : KubernetesKeys.findAnyNamespaceKey(key);
+        }
+
+        private static String findFolder(ChangeEntry entry) {
+            var key = entry.names().getFirst().key();
             return key.substring(0, key.lastIndexOf('/') + 1);
         }
-    }
-
-    /// Returns the largest deletion, joined with those of other kinds of objects in its namespace.
-    ///
-    /// Restored one prefix at a time, the objects without their owners would be collected again.
-    public Optional<Deletion> joinLargestWithItsNamespace() {
-        var largest = deletions.stream()
-                .max(Comparator.comparingLong(Deletion::count))
-                .orElse(null);
-        if (largest == null || largest.findNamespaceKey().isEmpty()) {
-            return Optional.empty();
-        }
-        var together = deletions.stream()
-                .filter(one -> one.findNamespaceKey().equals(largest.findNamespaceKey())
-                        && Duration.between(one.at(), largest.at()).abs().toMinutes() < 1)
-                .sorted(Deletion.NEWEST_FIRST)
-                .toList();
-        if (together.stream().map(Deletion::findFolder).distinct().count() < 2) {
-            return Optional.empty();
-        }
-
-        var first = together.getLast();
-        var count = together.stream().mapToLong(Deletion::count).sum();
-        var namespace = new KeyPattern(largest.findNamespaceKey().orElseThrow(), false);
-        return Optional.of(new Deletion(first.before(), count, first.at(), namespace, first.names()));
     }
 
     /// The summary of etcd's own history after the revision `after`. Its times mean nothing.

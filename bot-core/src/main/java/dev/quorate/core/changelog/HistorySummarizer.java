@@ -2,9 +2,11 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.history.KeySpace;
+import dev.quorate.core.keys.KeySelection;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.KeyChange;
@@ -18,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Reads the changes that one member has not compacted yet, as far back as [BacklogPolicy] allows. That takes two
@@ -27,13 +30,17 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     /// The history has no times, so the pause between two deletions is measured in revisions.
     private static final Duration TIME_PER_REVISION = Duration.ofMillis(200);
-    private static final int MAX_KEYS_FOR_LEASES = 50_000;
+    /// So much is read of the keys that the history begins with.
+    private static final int MAX_BASE_KEYS = 50_000;
+
+    private static final int MAX_BASE_BYTES = 64 << 20;
 
     /// In hexadecimal. Any key shows whether a revision can be read.
     private static final List<String> PROBE_KEYS = List.of("00");
 
     /// The message of an IOException is a clause for people.
-    public ChangeSummary.OfHistory summarize(KeyPattern wanted, long last, LeasedKeys leased) throws IOException {
+    public ChangeSummary.OfHistory summarize(KeyPattern wanted, Set<ChangeKind> kinds, long last, LeasedKeys leased)
+            throws IOException {
         var policy = new BacklogPolicy();
         var earliest = Math.max(1, last - policy.maxRevisions());
         var oldest = etcd.readKeys(endpoint, TIMEOUT, keys -> findOldestRevision(keys, earliest, last))
@@ -48,27 +55,33 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
             }
         }
         var after = Math.max(oldest, last - policy.maxRevisions());
-        noteLeases(wanted, after, leased);
-        var counter = new ChangeCounter(wanted, toTime(after), toTime(last));
+
+        var counter = new ChangeCounter(wanted, kinds, toTime(after), toTime(last));
         try (var watch = etcd.openChangeWatch(endpoint)) {
-            counter.count(new Backlog(watch, after, last), leased);
+            counter.count(new Backlog(watch, after, last), Optional.of(readBase(wanted, after)), leased);
         }
         return new ChangeSummary.OfHistory(counter.toSummary(true), after, last);
     }
 
-    /// A lease that was given before the history begins shows only in the keys of its first revision.
-    private void noteLeases(KeyPattern wanted, long revision, LeasedKeys leased) throws IOException {
-        var left = new AtomicInteger(MAX_KEYS_FOR_LEASES);
-        try (var reader = etcd.openKeyReader(endpoint, TIMEOUT)) {
-            reader.scan(KeyRange.of(wanted.asPrefix()), revision, false, stored -> {
-                var _ = leased.note(stored);
-                if (left.decrementAndGet() == 0) {
-                    throw new KeyNameSet.TooManyKeys();
-                }
-            });
-        } catch (KeyNameSet.TooManyKeys _) {
-            // The expiry of a later key may count as a deletion. `restore keys` still leaves it out.
-        }
+    /// A value or a lease from before the history shows only in the keys of its first revision.
+    private ChangeCounter.Base readBase(KeyPattern wanted, long revision) {
+        var range = KeyRange.of(
+                KeySelection.ofUsualContainer(wanted).map(KeySelection::pattern).orElse(wanted.asPrefix()));
+        return new ChangeCounter.Base(revision, (_, visitor) -> {
+            var keysLeft = new AtomicInteger(MAX_BASE_KEYS);
+            var bytesLeft = new AtomicInteger(MAX_BASE_BYTES);
+            try (var reader = etcd.openKeyReader(endpoint, TIMEOUT)) {
+                reader.scan(range, revision, true, stored -> {
+                    visitor.visit(stored);
+                    if (keysLeft.decrementAndGet() == 0
+                            || bytesLeft.addAndGet(-stored.value().remaining()) < 0) {
+                        throw new KeyNameSet.TooManyKeys();
+                    }
+                });
+            } catch (IOException _) {
+                // An expiry, or a write of the same value, may then be listed. A plan still leaves it out.
+            }
+        });
     }
 
     private static long findOldestRevision(KeySpace keys, long earliest, long last) {

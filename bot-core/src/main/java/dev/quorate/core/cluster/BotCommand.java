@@ -25,6 +25,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         RECOVER_CLUSTER("recover cluster from", "lost"),
         RESTORE_CLUSTER("restore cluster from", "lost"),
         RESTORE_KEYS("restore keys", "from"),
+        REVERT_KEYS("revert keys", "from"),
         RESTART_MEMBER("restart member"),
         RESTART_MEMBERS("restart members"),
         SAVE_SNAPSHOT("save snapshot"),
@@ -154,7 +155,17 @@ public record BotCommand(Verb verb, String object, String clause) {
         return new BotCommand(Verb.RESTORE_KEYS, keys.word(), when);
     }
 
-    /// Asks for the deletions among these keys.
+    /// `changes` is all that follows `from`, such as `54 to 57`.
+    public static BotCommand revertKeys(KeyPattern keys, String changes) {
+        return new BotCommand(Verb.REVERT_KEYS, keys.word(), changes);
+    }
+
+    /// Undoes what the run of this plan has done to keys.
+    public static BotCommand revertRun(String plan) {
+        return revertKeys(KeyPattern.ALL, "plan " + plan);
+    }
+
+    /// Asks what has happened to these keys.
     public static BotCommand changes(KeyPattern keys) {
         return of(Verb.OTHER, "changes " + keys.word());
     }

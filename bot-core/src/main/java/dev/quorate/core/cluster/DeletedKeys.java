@@ -1,15 +1,19 @@
 package dev.quorate.core.cluster;
+import java.time.Instant;
+import java.util.stream.Stream;
 
 import java.util.List;
 import java.util.Optional;
 
-/// What `restore keys` would bring back: the keys that existed at a revision, and are absent now. It has no value, and
-/// no name but the one that was typed.
+/// What `restore keys` would bring back: the keys that existed at a revision, and are absent now. For `revert keys`, it
+/// also has those that were overwritten or created since. It has no value, and no name but the one that was typed.
 ///
 /// - `origin`: where they were read, such as `my change log`
 /// - `isOnlyInHistory`: the next compaction may destroy them
 /// - `warnings`: remarks for the card on how that may differ from what was asked for
 /// - `kubernetes`: empty unless some of the keys are objects of Kubernetes
+/// - `at`: when the cluster had that revision, if that is known
+/// - `reverted`: empty for `restore keys`
 public record DeletedKeys(
         KeyPattern pattern,
         long revision,
@@ -18,7 +22,7 @@ public record DeletedKeys(
         List<String> warnings,
         Copy copy,
         LeftOut leftOut,
-        Optional<Kubernetes> kubernetes) {
+        Optional<Kubernetes> kubernetes, Optional<Instant> at, Optional<Reverted> reverted) {
 
     /// The most that one plan brings back.
     public static final int MAX_KEYS = 200_000;
@@ -27,19 +31,37 @@ public record DeletedKeys(
         warnings = List.copyOf(warnings);
     }
 
-    /// The file on the bot's disk that has the keys and their values. `bytes` is its size.
+    /// For `restore keys`, from a revision whose time is unknown.
+    public DeletedKeys(KeyPattern pattern, long revision, String origin, boolean isOnlyInHistory, List<String> warnings, Copy copy, LeftOut leftOut, Optional<Kubernetes> kubernetes) {
+        this(pattern, revision, origin, isOnlyInHistory, warnings, copy, leftOut, kubernetes, Optional.empty(), Optional.empty());
+    }
+
+    public DeletedKeys withWarning(String warning) {
+        var all = Stream.concat(Stream.of(warning), warnings.stream()).toList();
+        return new DeletedKeys(pattern, revision, origin, isOnlyInHistory, all, copy, leftOut, kubernetes, at, reverted);
+    }
+
+    /// What it takes to undo the changes up to the revision `last`. The first three counts are the keys that the plan
+    /// creates, overwrites and deletes.
+    ///
+    /// - `changedAgain`: the keys that have changed after `last`. They are among those three only if that was asked for
+    /// - `createdObjects`: the objects of Kubernetes that were created, and that the plan leaves to kubectl
+    public record Reverted(long last, long returning, long overwritten, long deleted, long changedAgain, long createdObjects) {}
+
+    /// The file on the bot's disk that has the keys and their values. `bytes` is the size of those that are written.
     public record Copy(String path, String sha256, int keys, long bytes) {}
 
     /// The keys of that revision that do not come back, each counted under its first reason.
     ///
+    /// - `existing`: they exist now. For `revert keys`, they are already as they were
     /// - `terminating`: Kubernetes had begun to delete them
     /// - `tooLarge`: etcd's `max-request-bytes` has no room for them in a transaction
     public record LeftOut(long existing, long leased, long terminating, long tooLarge) {}
 
     /// What the objects among the keys need.
     ///
-    /// - `isWholeNamespace`: the pattern is the key of a namespace, and stands for its objects too
-    /// - `withoutNamespace`: the objects whose namespace is terminating, or stays gone
+    /// - `isWholeNamespace`: the pattern is the key of a namespace or a CRD, and stands for its objects too
+    /// - `withoutNamespace`: the objects whose namespace, or that CRD, is terminating, or stays gone
     /// - `owned`: the objects that are seen to have an owner
     public record Kubernetes(boolean isWholeNamespace, long withoutNamespace, long owned) {}
 }

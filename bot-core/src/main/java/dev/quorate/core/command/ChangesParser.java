@@ -3,17 +3,17 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.question.ChangesQuestion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads the time after `changes` and its prefix: `30m`, `in the last hour`, `since 03:00`, `between 03:00 and 03:10`.
+/// `only deleted` may follow.
 final class ChangesParser {
     private static final Pattern LENGTH =
             Pattern.compile("(?:(?:in|of|for|since) )?(?:the )?(?:(?:last|past) )?(.+?)(?: ago)?");
@@ -24,15 +24,21 @@ final class ChangesParser {
 
     static ParsedCommand parse(Optional<KeyPattern> keys, CommandWords rest) {
         // A form joins the words with `_`.
-        var text = MomentWords.join(String.join(" ", rest.words()).replace('_', ' '));
+        var parts = String.join(" ", rest.words()).replace('_', ' ').split("(?i)(?:^| )only ", 2);
+        var text = parts[0];
         var question = text.isEmpty()
                 ? Optional.of(keys.isPresent() ? ChangesQuestion.ofLastDay(keys) : ChangesQuestion.LAST_HOUR)
                 : readLength(keys, text).or(() -> readTimes(keys, text));
+        if (parts.length == 2) {
+            question = question.flatMap(all -> ChangeKind.parse(parts[1]).map(all::limitedTo));
+        }
+
         if (question.isEmpty() || !rest.cluster().stream().allMatch(Address::isValid)) {
             return ParsedCommand.NotUnderstood.of(
                     RefusalCode.NOT_UNDERSTOOD,
-                    "I do not understand that time. " + MomentWords.ONLY_UTC,
-                    "Say `changes 30m`, `changes 03:00` or `changes 03:00 to 03:10`. A prefix goes before the time.",
+                    MomentWords.UNREADABLE,
+                    "Say `changes 30m`, `changes yesterday 14:00` or `changes 15:00 to 15:10 CET`. A prefix goes"
+                            + " before the time, and `only deleted`, `only overwritten` or `only created` after it.",
                     List.of());
         }
         return new ParsedCommand.ClusterQuestion(
@@ -45,19 +51,24 @@ final class ChangesParser {
             return Optional.empty();
         }
         var length = found.group(1).matches("minute|hour|day|week") ? "1 " + found.group(1) : found.group(1);
-        return DurationParser.parse(length).map(time -> new ChangesQuestion(keys, length, time, List.of()));
+        return DurationParser.parse(length)
+                .map(time -> new ChangesQuestion(keys, length, time, List.of(), Optional.empty()));
     }
 
     private static Optional<ChangesQuestion> readTimes(Optional<KeyPattern> keys, String text) {
-        var found = TIMES.matcher(text.replaceFirst("(?<=:\\d\\d)-(?=\\d?\\d:\\d\\d(?::\\d\\d)?$)", " to "));
+        var span = text.replaceFirst("(?<=:\\d\\d)-(?=\\d?\\d:\\d\\d(?::\\d\\d)?(?: [A-Za-z]+)?$)", " to ")
+                .replaceFirst("(?i)^yesterday$", "yesterday 00:00 to today 00:00")
+                .replaceFirst("(?i)^(?:since )?(today|yesterday)$", "$1 00:00");
+        var found = TIMES.matcher(MomentWords.join(span));
         if (!found.matches()) {
             return Optional.empty();
         }
-        var times = Stream.of(found.group(1), found.group(2))
-                .filter(Objects::nonNull)
-                .toList();
-        return times.stream().allMatch(word -> word.contains(":") && MomentWords.isMoment(word))
-                ? Optional.of(new ChangesQuestion(keys, String.join(" ", times), Duration.ZERO, times))
+        var times = found.group(2) == null
+                ? List.of(found.group(1))
+                : MomentWords.completeEachOther(found.group(1), found.group(2));
+        return times.stream().allMatch(word -> !word.matches("\\d+") && MomentWords.isMoment(word))
+                ? Optional.of(
+                        new ChangesQuestion(keys, String.join(" ", times), Duration.ZERO, times, Optional.empty()))
                 : Optional.empty();
     }
 }

@@ -1,13 +1,17 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.database.CrdKeys;
 import dev.quorate.core.question.ChangesQuestion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Recognizes that somebody misses keys, and answers with their deletions. A diagnosis would call the cluster healthy.
+/// Recognizes that somebody misses keys or their earlier values, and answers with their changes.
+/// A diagnosis would call the cluster healthy.
 ///
 /// - `text`: the whole message, because a [Sentence] takes keys apart
 record DeletionMatcher(String text, KnownNames known) {
@@ -25,6 +29,13 @@ record DeletionMatcher(String text, KnownNames known) {
             KEYS + GAP + "(?:" + DELETED + "|gone|missing|vanished|disappeared)",
             "(?:get|bring|put)" + GAP + "(?:" + KEYS + GAP + "back|back" + GAP + KEYS + ")",
             "(?:" + Sentence.IMPERATIVE_START + "|(?:to|i|we) )(?:restore|recover)" + GAP + KEYS));
+    /// It counts only beside the name of a key.
+    private static final Pattern WRONG_WRITE = Sentence.wholeWords(
+            "overwr(?:ote|ites?|itten)|undo|revert|roll ?back|changed|modified|(?:old|wrong|previous|earlier|bad)"
+                    + " values?");
+
+    private static final Pattern CRD = Pattern.compile("\\bcrd [\"'`]?([a-z0-9-]++(?:\\.[a-z0-9-]++){2,9})");
+
     /// A fault of a member or of its files, or the question whether a fault has cost data.
     private static final Pattern OTHER_MATTER =
             Sentence.wholeWords("(?:tls|ssh|private|ca|cert\\w*(?: and)?) keys?|key (?:files?|pair)|etcd"
@@ -54,14 +65,16 @@ record DeletionMatcher(String text, KnownNames known) {
         var missesKeys = sentence.matchesTyped(LOSS)
                 && !sentence.matchesTyped(OTHER_MATTER)
                 && !(sentence.matchesTyped(ABOUT_PLAN) && known.hasOpenRun().getAsBoolean());
-        if (call.isEmpty() && !missesKeys) {
+        var missesValues = path.isPresent() && sentence.matchesTyped(WRONG_WRITE);
+        if (call.isEmpty() && !missesKeys && !missesValues) {
             return Optional.empty();
         }
         var keys = call.isPresent()
                 ? call.get().findKeys()
                 : path.flatMap(KeysParser::readWord).or(this::findKubernetesKeys);
+        var kinds = missesValues ? ChangeKind.ALL : Set.of(ChangeKind.DELETED);
         return Optional.of(new ParsedCommand.ClusterQuestion(
-                ChangesQuestion.ofLastDay(keys), sentence.cluster(), Optional.empty()));
+                ChangesQuestion.ofLastDay(keys).limitedTo(kinds), sentence.cluster(), Optional.empty()));
     }
 
     /// What looks like a file counts only after `keys under` or `prefix`.
@@ -84,6 +97,7 @@ record DeletionMatcher(String text, KnownNames known) {
         return findGroup(RESOURCE, lower)
                 .map(resource -> resource.replace(" ", "") + "s/"
                         + namespace.map(name -> name + "/").orElse(""))
+                .or(() -> findGroup(CRD, lower).map(CrdKeys.FOLDER::concat))
                 .or(() -> namespace.map("namespaces/"::concat))
                 .flatMap(rest -> KeyPattern.parse("/registry/" + rest));
     }

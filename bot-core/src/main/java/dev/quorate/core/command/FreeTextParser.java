@@ -92,13 +92,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         if (leadingCommand.filter(FreeTextParser::takesMoment).isPresent()
                 && parsed instanceof ParsedCommand.NotUnderstood no
                 && no.refusal().code() == RefusalCode.INVALID_ARGUMENT
-                && lower(text).contains(" from ")) {
+                && (lower(text).contains(" from ") || lower(text).matches("(?s)revert .* to \\d.*"))) {
             // The refusal says how to write the time, which a guess would drop.
             return parsed;
         }
         if (leadingCommand.isPresent()) {
-            var lacksSource =
-                    lower(text).startsWith("restore keys") && !lower(text).contains(" from ");
+            var lacksSource = lower(text).matches("(?s)(restore|revert) keys.*")
+                    && !lower(text).contains(" from ");
             return (lacksSource ? deletions.match() : interpretPartialCommand(leadingCommand.get(), inquiries))
                     .orElse(parsed);
         }

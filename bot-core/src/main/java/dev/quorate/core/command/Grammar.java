@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -63,9 +65,9 @@ public final class Grammar {
             return reject(RefusalCode.INVALID_ARGUMENT, why, "Give a shorter reason.")
                     .withCommandFlag(named.isPresent());
         }
-        if (words.lowerCaseText().matches("(preview )?restore keys?( please| from)?")
+        if (words.lowerCaseText().matches("(preview )?(restore|revert) keys?( please| from)?")
                 && words.reason().isEmpty()) {
-            return askForDeletions(Optional.empty(), words);
+            return askForChanges(Optional.empty(), words);
         }
         var keys = KeysParser.splitRestore(line);
         if (keys.isPresent() && findCommand(keys.get().line()).isPresent()) {
@@ -89,15 +91,17 @@ public final class Grammar {
         if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
             return parseRestore(named.get(), words);
         }
-        return parseValidWords(named.get(), words);
+        return parseValidWords(named.get(), words, List.of());
     }
 
     private ParsedCommand parseRestoreOfKeys(KeysParser.Split split) {
         var words = CommandWords.of(split.line());
-        if (words.lowerCaseText().matches("(preview )?restore keys \\S+( from)?")) {
-            return askForDeletions(Optional.of(split.keys()), words);
+        if (words.lowerCaseText().matches("(preview )?(restore|revert) keys \\S+( from)?")) {
+            return askForChanges(Optional.of(split.keys()), words);
         }
-        var parsed = parseRestore(findCommand(words).orElseThrow(), words);
+        var parsed = isRevert(words)
+                ? parseRevert(words)
+                : parseRestore(findCommand(words).orElseThrow(), words);
         if (!(parsed
                 instanceof ParsedCommand.PlanRequest(var runbook, var cluster, var others, var reason, var preview))) {
             return parsed;
@@ -107,10 +111,35 @@ public final class Grammar {
         return new ParsedCommand.PlanRequest(runbook, cluster, slots, reason, preview);
     }
 
-    /// `restore keys` without a source is answered with the deletions, each of which has the whole command.
-    private static ParsedCommand askForDeletions(Optional<KeyPattern> keys, CommandWords words) {
+    private static boolean isRevert(CommandWords words) {
+        return words.lowerCaseText().matches("(preview )?revert .*");
+    }
+
+    private ParsedCommand parseRevert(CommandWords typed) {
+        var isPreview = typed.lowerCaseText().startsWith("preview ");
+        var words = typed.dropFirst(isPreview ? 1 : 0);
+        var slots = RevertParser.readSlots(
+                words.dropFirst("revert keys KEY".split(" ", -1).length).words());
+        if (slots.isEmpty()
+                || !words.cluster().stream().allMatch(Address::isValid)
+                || !(findCommand(words).map(CommandDefinition::meaning).orElse(null)
+                        instanceof CommandDefinition.PlanRequest(var runbook))) {
+            return reject(
+                    RefusalCode.INVALID_ARGUMENT,
+                    "I do not understand which changes you mean.",
+                    "`changes PREFIX` prints the whole command. Or say `revert keys PREFIX from WHEN to WHEN`, with"
+                            + " revisions or times. " + MomentWords.EXAMPLES + " A reason goes after `because`.");
+        }
+        return new ParsedCommand.PlanRequest(
+                runbook.name(), namedCluster(words), slots.get(), words.reason(), isPreview);
+    }
+
+    /// A request for keys without a source is answered with their changes, each of which has the whole command.
+    private static ParsedCommand askForChanges(Optional<KeyPattern> keys, CommandWords words) {
         var cluster = words.cluster().filter(Address::isValid).map(ClusterName::new);
-        return new ParsedCommand.ClusterQuestion(ChangesQuestion.ofLastDay(keys), cluster, Optional.empty());
+        var kinds = isRevert(words) ? ChangeKind.ALL : Set.of(ChangeKind.DELETED);
+        return new ParsedCommand.ClusterQuestion(
+                ChangesQuestion.ofLastDay(keys).limitedTo(kinds), cluster, Optional.empty());
     }
 
     /// The source of a restore may be a moment of several words.
@@ -124,14 +153,17 @@ public final class Grammar {
         return MomentWords.isUnreadableTime(source)
                 ? reject(
                         RefusalCode.INVALID_ARGUMENT,
-                        MomentWords.ONLY_UTC,
-                        "Write the time like `03:02` or `2026-12-30 03:02:11 UTC`, or name a revision. A reason goes"
-                                + " after `because`.")
-                : parseValidWords(command, new CommandWords(words, typed.cluster(), typed.reason()));
+                        MomentWords.UNREADABLE,
+                        MomentWords.EXAMPLES + " A number alone is a revision, and a reason goes after `because`.")
+                : parseValidWords(command, new CommandWords(words, typed.cluster(), typed.reason()), source);
     }
 
-    private ParsedCommand parseValidWords(CommandDefinition command, CommandWords words) {
-        return words.hasOnlyValidWords() || hasReasonWithoutBecause(command, words)
+    /// The word of a moment may also have a `+`, where it is the `source`.
+    private ParsedCommand parseValidWords(CommandDefinition command, CommandWords words, List<String> source) {
+        var others = new ArrayList<>(words.words());
+        source.stream().limit(1).filter(MomentWords::isMoment).forEach(others::remove);
+        return new CommandWords(others, words.cluster(), words.reason()).hasOnlyValidWords()
+                        || hasReasonWithoutBecause(command, words)
                 ? parseArguments(command, words)
                 : reject(
                         RefusalCode.INVALID_ARGUMENT,

@@ -17,13 +17,17 @@ final class KeysParser {
     /// A key with blanks needs quotes.
     private static final String KEY = "(?:" + QUOTES + "(?<quoted>.+?)" + QUOTES + "(?!\\S)|(?<plain>\\S++))";
 
-    private static final Pattern RESTORE = Pattern.compile(
-            "(?is)\\s*+(?<preview>preview\\s++)?+restore\\s++keys?\\s++(?!from\\s++\\d)" + KEY + "(?<rest>.*)");
+    private static final Pattern RESTORE =
+            Pattern.compile("(?is)\\s*+(?<preview>preview\\s++)?+(?<verb>restore|revert)\\s++keys?\\s++(?!from\\s++\\d)"
+                    + KEY + "(?<rest>.*)");
+
+    private static final Pattern RUN_WITHOUT_KEYS =
+            Pattern.compile("(?i)^(\\s*+(?:preview\\s++)?+revert)\\s++keys?\\s++(?:from|of)\\s++(?:plan|run)(?=\\s)");
 
     /// The first word of a time, or of another clause.
-    private static final String NO_KEY = "(?:\\d++(?:[:._-]\\S*+|[wdhms][a-z\\d]*+|[ap]m)?+"
-            + "|(?:in|of|for|to|under|since|the|last|past|from|between|after|on|because|minute|hour|day|week|today"
-            + "|tonight|yesterday))(?:_\\S*+)?+[.,?!]?+(?!\\S)";
+    private static final String NO_KEY = "(?:\\d++(?:[:._-]\\S*+|[wdhms][a-z\\d-]*+|[ap]m\\S*+)?+"
+        + "|(?:in|of|for|to|under|since|the|last|past|from|between|after|on|because|minute|hour|day|week|only|an|half"
+        + "|tonight|(?:today|yesterday)(?:-\\d\\S*+)?+))(?:_\\S*+)?+[.,?!]?+(?!\\S)";
 
     private static final Pattern CHANGES =
             Pattern.compile("(?is)\\s*+changes\\s++(?:(?:under|to|in|of|for)\\s++(?=\\S*/))?+(?:(?=\\S*[/*])|(?!"
@@ -34,13 +38,14 @@ final class KeysParser {
 
     private KeysParser() {}
 
-    /// Empty unless the line begins with `restore keys` or `restore key`, and names one.
+    /// Empty unless the line begins with `restore keys` or `revert keys`, and names a key. The keys of a run need no
+    /// name.
     static Optional<Split> splitRestore(String line) {
-        var found = RESTORE.matcher(line);
+        var found = RESTORE.matcher(RUN_WITHOUT_KEYS.matcher(line).replaceFirst("$1 keys * from plan"));
         if (!found.matches()) {
             return Optional.empty();
         }
-        var rest = (found.group("preview") == null ? "" : "preview ") + "restore keys " + PLACEHOLDER
+        var rest = (found.group("preview") == null ? "" : "preview ") + found.group("verb") + " keys " + PLACEHOLDER
                 + found.group("rest");
         return readKey(found).map(keys -> new Split(keys, rest));
     }

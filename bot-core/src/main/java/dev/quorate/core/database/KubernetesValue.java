@@ -2,6 +2,10 @@ package dev.quorate.core.database;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What a value tells of the Kubernetes object in it. Built-in objects are stored as protobuf, behind the bytes
 /// `k8s\0`. Custom resources are stored as JSON. An object that is encrypted at rest shows nothing but that.
@@ -17,8 +21,21 @@ public record KubernetesValue(ByteBuffer value) {
     private static final int DELETION_TIME_FIELD = 9;
     private static final int OWNERS_FIELD = 13;
 
+    /// The field `spec` of a Service and of a claim, and what it has for each.
+    private static final int SPEC_FIELD = 2;
+
+    private static final int PORTS_FIELD = 1;
+    private static final int CLUSTER_IP_FIELD = 3;
+    private static final int NODE_PORT_FIELD = 5;
+    private static final int VOLUME_NAME_FIELD = 3;
+
+    /// As in `k8s:enc:aescbc:v1:key1:`.
+    private static final Pattern ENCRYPTION_HEADER = Pattern.compile("(?:[^:]*:){5}");
+
+    private static final int MAX_HEADER_BYTES = 256;
+
     public boolean isObject() {
-        return startsWith(PROTOBUF_START) || isEncrypted() || isJsonObject();
+        return startsWith(PROTOBUF_START) || isEncrypted() || (isJsonObject() && hasJsonMetadata("\""));
     }
 
     public boolean isEncrypted() {
@@ -34,11 +51,47 @@ public record KubernetesValue(ByteBuffer value) {
         return hasMetadata(OWNERS_FIELD, "\"ownerReferences\":[{");
     }
 
+    /// Returns the start of an encrypted value, which names the provider and the key.
+    public Optional<String> findEncryptionHeader() {
+        var start = ENCRYPTION_HEADER.matcher(
+                toText(value.slice(value.position(), Math.min(value.remaining(), MAX_HEADER_BYTES))));
+        return isEncrypted() && start.lookingAt() ? Optional.of(start.group()) : Optional.empty();
+    }
+
+    /// Returns the cluster IP and the node ports, if this is a Service.
+    public List<String> listServiceAddresses() {
+        var spec = readObjectField(SPEC_FIELD);
+        var nodePorts = ProtobufFields.readRepeated(spec, PORTS_FIELD).stream()
+                .map(port -> Long.toString(ProtobufFields.of(port).number(NODE_PORT_FIELD)));
+        return Stream.concat(Stream.of(toText(ProtobufFields.of(spec).bytes(CLUSTER_IP_FIELD))), nodePorts)
+                .filter(address -> !List.of("", "None", "0").contains(address))
+                .toList();
+    }
+
+    /// Returns the name of its volume, if this is a claim that is bound.
+    public Optional<String> findClaimedVolume() {
+        return Optional.of(toText(ProtobufFields.of(readObjectField(SPEC_FIELD)).bytes(VOLUME_NAME_FIELD)))
+                .filter(name -> !name.isEmpty());
+    }
+
+    /// Empty unless the object is stored as protobuf.
+    private ByteBuffer readObjectField(int field) {
+        if (!startsWith(PROTOBUF_START)) {
+            return ByteBuffer.allocate(0);
+        }
+        var envelope = value.duplicate().position(value.position() + PROTOBUF_START.length());
+        return ProtobufFields.of(ProtobufFields.of(envelope).bytes(RAW_FIELD)).bytes(field);
+    }
+
+    private static String toText(ByteBuffer bytes) {
+        return StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+    }
+
     private boolean hasMetadata(int field, String json) {
         if (startsWith(PROTOBUF_START)) {
-            var envelope = value.duplicate().position(value.position() + PROTOBUF_START.length());
-            var object = ProtobufFields.of(ProtobufFields.of(envelope).bytes(RAW_FIELD));
-            return ProtobufFields.of(object.bytes(METADATA_FIELD)).bytes(field).hasRemaining();
+            return ProtobufFields.of(readObjectField(METADATA_FIELD))
+                    .bytes(field)
+                    .hasRemaining();
         }
         return isJsonObject() && hasJsonMetadata(json);
     }
@@ -50,7 +103,7 @@ public record KubernetesValue(ByteBuffer value) {
 
     /// Only the object's own metadata counts, and not that of a template inside it.
     private boolean hasJsonMetadata(String field) {
-        var json = StandardCharsets.ISO_8859_1.decode(value.duplicate()).toString();
+        var json = toText(value);
         var depth = 0;
         var isInMetadata = false;
 

@@ -48,7 +48,9 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     /// A moment comes first. Otherwise Enter would choose a snapshot whose name has the same digits.
     private static List<CompletionItem> completeSource(List<RunQueue> roomQueues, String typed) {
         var moment = MomentWords.toWord(typed)
-                .map(word -> new CompletionItem(word, word.contains(":") ? word + " UTC" : "revision " + word));
+                .map(word -> new CompletionItem(
+                        word,
+                        word.matches("\\d+") ? "revision " + word : word + (word.matches(".*:[\\d.]+") ? " UTC" : "")));
         var files = filterByTyped(roomQueues.stream().flatMap(Autocompleter::snapshotCandidates), typed);
         return Stream.concat(moment.stream(), files.stream()).toList();
     }

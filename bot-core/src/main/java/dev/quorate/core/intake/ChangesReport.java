@@ -1,18 +1,20 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.changelog.ChangeEntry;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.survey.Survey;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import java.io.IOException;
@@ -21,9 +23,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /// The answer to `changes`. It must fit one message in every chat: what overflows goes into a file, which is not
 /// private.
@@ -32,12 +37,15 @@ import java.util.stream.Collectors;
 public record ChangesReport(
         ChangesQuestion question, ClusterName cluster, String commandSuffix, SnapshotProvider snapshots) {
     private static final int MAX_LENGTH = 2300;
-    /// The part of it that is kept for the sentences after the deletions.
+    /// The part of it that is kept for the sentences after the entries.
     private static final int ENDING_LENGTH = 350;
+
+    /// The part that is kept for the counts, where no key is named.
+    private static final int PREFIXES_LENGTH = 750;
 
     private static final int MAX_PREFIXES = 6;
     private static final int MAX_PREFIX_LENGTH = 40;
-    private static final int MAX_NAME_LENGTH = 70;
+    private static final int MAX_ENTRIES = 5;
     private static final int MAX_PATTERN_LENGTH = 200;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -53,53 +61,83 @@ public record ChangesReport(
         var from = times.isEmpty() ? now.minus(question.length()) : toInstant(times.getFirst(), now);
         var to = times.size() < 2 ? now : toInstant(times.getLast(), now);
         if (from.isAfter(now)) {
-            return reportNothing(
-                    Utc.day(from) + " is in the future. I read times in UTC, and it is " + Utc.clock(now) + " now.");
+            return reportNothing(Utc.day(from) + " is in the future. A time without a zone is in UTC, where it is now "
+                    + Utc.clock(now) + ".");
         }
         if (to.isBefore(from)) {
             return reportNothing("The end, " + Utc.day(to) + ", is before the start, " + Utc.day(from) + ".");
         }
         var end = to.isAfter(now) ? now : to;
         try {
-            return report(from, end, snapshots.summarizeChanges(cluster, wanted(), from, end));
+            return report(from, end, now, snapshots.summarizeChanges(cluster, wanted(), question.kinds(), from, end));
         } catch (IOException e) {
             return reportNothing("I could not read the change log of " + cluster + ": " + e.getMessage() + ".");
         }
     }
 
-    /// For a cluster without a change log. `seen` has its snapshots.
-    public Report readHistory(ClusterState seen) {
+    /// For a cluster without a change log. The snapshots are compared if etcd's history has nothing to undo, or if
+    /// the question names a time.
+    public Report readHistory() {
         var rows = new ArrayList<Row>();
+        var source = "I keep no change log, and ";
+        var hasAnswer = false;
         try {
-            var history = snapshots.summarizeHistory(cluster, wanted());
-            var summary = history.summary();
-            rows.add(describe(summary, " between revisions " + history.after() + " and " + history.last()));
-            rows.add(Row.text("I keep no change log, so this is from etcd's own history, which has no times."
-                    + (history.after() > 1
-                            ? " I cannot see what was deleted up to revision " + history.after() + "."
-                            : "")));
-            addPrefixes(summary.prefixes(), rows);
-            if (!summary.deletions().isEmpty()) {
-                rows.add(Row.text("Ask soon, because the next compaction removes the deleted keys from that history."));
-                addDeletions(summary, rows);
-                return finish(rows);
-            }
+            var history = snapshots.summarizeHistory(cluster, wanted(), question.kinds());
+            var entries = history.summary().entries();
+            hasAnswer = entries.ranked().stream().anyMatch(one -> one.undo().hasCommand() && !one.isBusy());
+            rows.add(describe(history.summary(), " between revisions " + history.after() + " and " + history.last()));
+            addEntries(entries, entry -> "Revision " + (entry.span().before() + 1), rows);
+            addPrefixes(history.summary().prefixes(), rows);
+            source += "etcd's own history has no times."
+                    + (entries.count() > 0
+                            ? " The next compaction removes the earlier values, so act soon, or ask "
+                                    + BotCommand.SAVE_SNAPSHOT + " now."
+                            : "");
         } catch (IOException e) {
-            rows.add(Row.headline("I cannot see which keys of " + cluster + " were deleted."));
-            rows.add(Row.text("I keep no change log, and could not read etcd's own history: " + e.getMessage() + "."));
+            rows.add(Row.headline("I cannot see the last changes of " + cluster + "."));
+            source += "could not read etcd's own history: " + e.getMessage() + ".";
         }
-        Survey.chooseRestore(seen)
-                .map(choice -> choice.best().snapshot())
-                .ifPresentOrElse(
-                        snapshot -> {
-                            rows.add(Row.text("If the keys were there at " + Utc.day(snapshot.at())
-                                    + ", my snapshot of that time has them; `snapshots` lists older"
-                                    + " ones. This brings back the missing ones, also any that were"
-                                    + " deleted on purpose, and overwrites nothing:"));
-                            rows.add(toRow(BotCommand.restoreKeys(wanted(), snapshot.fileName())));
-                        },
-                        () -> rows.add(Row.text("I have no snapshot to bring keys back from.")));
+
+        if (!hasAnswer || (question.keys().isPresent() && !question.period().isEmpty())) {
+            source += addSnapshots(rows, hasAnswer);
+        } else if (question.keys().isPresent()) {
+            source += " Add `7d` to have my snapshots compared too.";
+        }
+        rows.add(Row.text(source));
         return finish(rows);
+    }
+
+    /// Returns a sentence with a leading space on what was compared.
+    private String addSnapshots(List<Row> rows, boolean hasAnswer) {
+        try {
+            var result = snapshots.compareSnapshots(cluster, wanted(), question.kinds());
+            var found = new ArrayList<Row>();
+            for (var one : result.found().stream()
+                    .filter(one -> one.entry().undo().hasCommand())
+                    .toList()) {
+                var when = "Between " + Utc.day(one.earlier().at()) + " and "
+                        + one.later().map(later -> Utc.day(later.at())).orElse("now");
+                var next = toRows(
+                        when, one.entry(), one.earlier().fileName(), one.later().map(Snapshot::fileName));
+                if (measure(hasAnswer ? rows : List.of()) + measure(found) + measure(next)
+                        <= MAX_LENGTH - ENDING_LENGTH) {
+                    found.addAll(next);
+                }
+            }
+            if (!found.isEmpty() && !hasAnswer) {
+                rows.clear();
+                rows.add(Row.headline("My snapshots of " + cluster + " show changes of " + wanted() + "."));
+            }
+            rows.addAll(found);
+            return result.oldest()
+                    .map(oldest -> " I compared my snapshots back to " + Utc.day(oldest.at())
+                            + (found.isEmpty()
+                                    ? ", and found nothing to undo."
+                                    : ". They cannot tell a mistake from the other changes of its time."))
+                    .orElse(" I have no snapshot to compare.");
+        } catch (IOException e) {
+            return " I cannot compare my snapshots: " + IoErrorText.describe(e) + ".";
+        }
     }
 
     private ChangeLogState log() {
@@ -107,7 +145,7 @@ public record ChangesReport(
     }
 
     private KeyPattern wanted() {
-        return shorten(question.keys().orElse(KeyPattern.ALL), MAX_PATTERN_LENGTH);
+        return ChangeEntryText.shorten(question.keys().orElse(KeyPattern.ALL), MAX_PATTERN_LENGTH);
     }
 
     private static Instant toInstant(String word, Instant now) {
@@ -118,52 +156,65 @@ public record ChangesReport(
         return Report.of(List.of(Row.headline(headline), Row.text(String.join(" ", log().describeSpans()))));
     }
 
-    private Report report(Instant from, Instant to, ChangeSummary summary) {
+    private Report report(Instant from, Instant to, Instant now, ChangeSummary summary) {
         var isOneDay = Utc.date(from).equals(Utc.date(to));
         var rows = new ArrayList<Row>();
-        rows.add(describe(summary, " from " + Utc.day(from) + " to " + (isOneDay ? Utc.clock(to) : Utc.day(to))));
+        var when = question.times().isEmpty()
+                ? " in the last " + Amounts.inWords(question.length()).replaceFirst("^1 (?=\\S+$)", "")
+                : " from " + Utc.day(from) + " to " + (isOneDay ? Utc.clock(to) : Utc.day(to));
+        rows.add(describe(summary, when));
+        addEntries(summary.entries(), entry -> describeTime(entry.span().at(), now), rows);
+        addPrefixes(summary.prefixes(), rows);
+
+        var ending = new ArrayList<Row>();
         var isCovered = log().spans().stream()
                 .anyMatch(span -> !span.first().at().isAfter(from)
                         && (span.isGrowing() || !span.last().at().isBefore(to)));
         if (!summary.isComplete()) {
-            rows.add(Row.text("A file of the log is damaged, so some changes are missing."));
+            ending.add(Row.text("A file of the log is damaged, so some changes are missing."));
         } else if (!isCovered) {
-            rows.add(Row.text("My log does not cover all of that time. "
+            ending.add(Row.text("My log does not cover all of that time. "
                     + log().describeSpans().getFirst()));
         }
-        addPrefixes(summary.prefixes(), rows);
-        var end = rows.size();
-        if (summary.deletions().isEmpty()) {
-            rows.add(Row.text("If keys are missing, " + BotCommand.DIAGNOSE + " checks whether etcd has lost data,"
-                    + " and `changes 7d` looks further back, at all keys."));
-        } else {
-            addDeletions(summary, rows);
+        if (summary.entries().count() == 0) {
+            ending.add(Row.text("Keys with a lease do not count. If keys are missing, " + BotCommand.DIAGNOSE
+                    + " checks whether etcd has lost data, and `changes 7d` looks further back, at all keys."));
         }
+
         var byTime = describeSlices(summary.slices(), Duration.between(from, to).toDays() < 1 ? TIME : DAY);
-        if (question.keys().isEmpty() && !summary.slices().isEmpty() && measure(rows) + measure(byTime) <= MAX_LENGTH) {
-            rows.addAll(end, byTime);
+        if (question.keys().isEmpty()
+                && !summary.slices().isEmpty()
+                && measure(rows) + measure(ending) + measure(byTime) <= MAX_LENGTH) {
+            rows.addAll(byTime);
         }
+        rows.addAll(ending);
         return finish(rows);
+    }
+
+    private static String describeTime(Instant at, Instant now) {
+        return (Utc.date(at).equals(Utc.date(now)) ? Utc.clock(at) : Utc.day(at)) + ", "
+                + Amounts.roughly(Duration.between(at, now)) + " ago";
     }
 
     /// It says what was found, and not what happened: the source may lack a part of that time.
     private Row describe(ChangeSummary summary, String when) {
-        var deletions =
-                summary.deletionCount() == 0 ? "no deletion" : Amounts.count(summary.deletionCount(), "deletion");
+        var noun = question.kinds().equals(Set.of(ChangeKind.DELETED)) ? "deletion" : "change";
+        var count = summary.entries().count();
+        var entries = count == 0 ? "no " + noun : Amounts.count(count, noun);
         var writes = summary.prefixes().stream()
                 .mapToLong(ChangeSummary.Prefix::written)
                 .sum();
         var found = question.keys().isPresent()
-                ? deletions + " of these keys"
-                : Amounts.count(writes, "write") + " and " + deletions;
+                ? entries + " of " + wanted()
+                : entries + " and " + Amounts.count(writes, "write");
         return Row.headline("I found " + found + " in " + cluster + when + ".");
     }
 
     private void addPrefixes(List<ChangeSummary.Prefix> all, List<Row> rows) {
-        if (question.keys().isPresent()) {
-            rows.add(Row.text("I looked at " + wanted() + ", without the keys that had a lease."));
+        if (question.keys().isPresent() || all.isEmpty()) {
             return;
         }
+        rows.add(Row.text("By prefix; `changes PREFIX` also lists the writes:"));
         all.stream()
                 .limit(MAX_PREFIXES)
                 .forEach(one -> rows.add(toRow(TextEscaper.truncate(one.name(), MAX_PREFIX_LENGTH), one)));
@@ -183,24 +234,35 @@ public record ChangesReport(
     }
 
     /// Adds as many as fit, and always the most important one.
-    private void addDeletions(ChangeSummary summary, List<Row> rows) {
-        summary.joinLargestWithItsNamespace().ifPresent(all -> {
+    private void addEntries(ChangeSummary.Entries entries, Function<ChangeEntry, String> when, List<Row> rows) {
+        var joined = entries.joinLargestWithItsNamespace();
+        joined.ifPresent(all -> {
             rows.add(
                     Row.text("Several kinds of objects of one namespace were deleted together. This brings them back in"
                             + " one plan:"));
-            rows.add(toRows(all).getLast());
+            rows.add(toRows("", all).getLast());
         });
-        var room = MAX_LENGTH - ENDING_LENGTH - measure(rows);
-        var shown = new ArrayList<ChangeSummary.Deletion>();
-        for (var deletion : summary.deletions()) {
-            room -= measure(toRows(deletion));
-            if (room >= 0 || shown.isEmpty()) {
-                shown.add(deletion);
+
+        var room = MAX_LENGTH - ENDING_LENGTH - (question.keys().isPresent() ? 0 : PREFIXES_LENGTH) - measure(rows);
+        var shown = new ArrayList<ChangeEntry>();
+        for (var entry : entries.ranked()) {
+            room -= measure(toRows(when.apply(entry), entry));
+            if (shown.isEmpty() || (room >= 0 && shown.size() < MAX_ENTRIES)) {
+                shown.add(entry);
             }
         }
-        shown.sort(ChangeSummary.Deletion.NEWEST_FIRST);
-        shown.forEach(deletion -> rows.addAll(toRows(deletion)));
-        var hidden = summary.deletionCount() - shown.size();
+        shown.sort(Comparator.comparing(ChangeEntry::isBusy).thenComparing(ChangeEntry.NEWEST_FIRST));
+        shown.forEach(entry -> rows.addAll(toRows(when.apply(entry), entry)));
+
+        if (question.keys().isPresent() && joined.isEmpty() && entries.burst().isPresent()) {
+            var burst = entries.burst().get();
+            var together = List.of(
+                    Row.text(when.apply(burst) + ", all together: " + new ChangeEntryText(burst).describeCounts()
+                            + ". If one script did all that:"),
+                    toRows("", burst).getLast());
+            rows.addAll(measure(rows) + measure(together) <= MAX_LENGTH - ENDING_LENGTH ? together : List.of());
+        }
+        var hidden = entries.count() - shown.size();
         if (hidden > 0) {
             rows.add(Row.text(
                     "These are the newest and the largest. To see the other " + hidden + ", name a longer prefix"
@@ -208,35 +270,29 @@ public record ChangesReport(
                                     ? " or a shorter time, as in `changes PREFIX 03:00 to 03:10`."
                                     : ": `changes PREFIX`.")));
         }
-        rows.add(Row.text("`restore keys` asks for a plan. It overwrites nothing, and no member stops."));
     }
 
-    private List<Row> toRows(ChangeSummary.Deletion deletion) {
-        var names = deletion.names().stream()
-                .map(name -> shorten(name, MAX_NAME_LENGTH).toString())
-                .collect(Collectors.joining(", "));
-        var when = hasLog() ? Utc.day(deletion.at()) : "After revision " + deletion.before();
-        RestorePoint point = new RestorePoint.AtRevision(deletion.before());
-        var spans = log().findSpansWith(point).size();
+    private List<Row> toRows(String when, ChangeEntry entry) {
+        var span = entry.span();
+        RestorePoint from = new RestorePoint.AtRevision(span.before());
+        RestorePoint to = new RestorePoint.AtRevision(span.last());
+        var spans = log().findSpansWith(from).size();
+
         // After a rollback, only the time tells the two histories apart.
-        if (spans > 1) {
-            point = new RestorePoint.AtTime(deletion.at().minusMillis(1));
+        if (spans > 1 || log().findSpansWith(to).size() > 1) {
+            from = new RestorePoint.AtTime(span.at().minusMillis(1));
+            to = new RestorePoint.AtTime(span.end());
         }
-        return List.of(
-                Row.text(when + ": " + Amounts.count(deletion.count(), "key")
-                        + (deletion.count() > deletion.names().size() ? ", such as " : ", ") + names + "."
-                        + (hasLog() && spans == 0 ? " My log cannot go back that far, but etcd's history may." : "")),
-                toRow(BotCommand.restoreKeys(shorten(deletion.keys(), MAX_PATTERN_LENGTH), point.word())));
+        var source = hasLog() && spans == 0 ? ", before my oldest snapshot, so only etcd's history may have it" : "";
+        return toRows(when + source, entry, from.word(), Optional.of(to.word()));
     }
 
-    /// Returns the pattern, or the longest prefix of it whose word is short enough.
-    private static KeyPattern shorten(KeyPattern keys, int maxLength) {
-        var shorter = keys;
-        while (shorter.word().length() > maxLength) {
-            var length = Math.min(shorter.key().length(), maxLength) - 1;
-            shorter = new KeyPattern(shorter.key().substring(0, length), true);
-        }
-        return shorter;
+    private List<Row> toRows(String when, ChangeEntry entry, String from, Optional<String> to) {
+        var text = Row.text(when + ": " + new ChangeEntryText(entry).describe());
+        var keys = ChangeEntryText.shorten(entry.keys(), MAX_PATTERN_LENGTH);
+        return entry.undo().hasCommand()
+                ? List.of(text, toRow(entry.toRequest(keys, from, to).command()))
+                : List.of(text);
     }
 
     private static int measure(List<Row> rows) {

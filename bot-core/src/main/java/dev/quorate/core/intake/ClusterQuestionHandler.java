@@ -157,7 +157,7 @@ public record ClusterQuestionHandler(
         }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast));
         if (!changes.hasLog()) {
-            sendReport(incoming, question, addNextStep(changes.readHistory(seen), question, cluster, seen), name, now);
+            sendReport(incoming, question, addNextStep(changes.readHistory(), question, cluster, seen), name, now);
         } else if (!(seen.health() instanceof ClusterHealth.Clear)) {
             var outage = Report.of(List.of(Report.Row.headline(StatusHeadline.of(seen))));
             sendReport(incoming, question, addNextStep(outage, question, cluster, seen), name, now);

@@ -200,7 +200,8 @@ public record CommandGuide(
                         openRuns(incoming, plan),
                         "Which plan?",
                         run -> howToEnd(incoming, run),
-                        "No plan is open here. I cannot undo a run that has ended.");
+                        "No plan is open here. Of a run that has ended, I can undo only writes of keys: `changes"
+                                + " PREFIX` lists them.");
             case HALT ->
                 adviseOnEach(
                         openRuns(incoming, plan),

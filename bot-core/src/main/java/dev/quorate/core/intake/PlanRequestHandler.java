@@ -260,7 +260,7 @@ public record PlanRequestHandler(
             // After a compaction or the loss of the disks, only the watch may know that keys were deleted.
             withPast = withPast.with(withPast.exam().after(watch.past(queue.name())));
         }
-        var keys = new KeyRequestReader(snapshots.get(), queue.cluster(), watch);
+        var keys = new KeyRequestReader(snapshots.get(), queue.cluster(), watch, recorder);
         return switch (keys.read(planRequest, watch.addHostReadings(withPast), progressFor(incoming))) {
             case KeyRequestReader.Refused(var refusal) -> new RequestPlanner.Attempt(refusal, withPast);
             case KeyRequestReader.Read(var complete, var names) ->

@@ -5,6 +5,7 @@ import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.ParsedCommand.RunAction;
+import dev.quorate.core.notice.KeyResultText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -169,11 +170,14 @@ public final class RunControlHandler {
             return rooms.findCluster(incoming, control.cluster());
         }
         var plan = control.plan().get();
+        var undo = recorder.findNewestRun(plan, rooms.clusters(incoming))
+                .filter(run -> run.state() == RunState.DONE)
+                .flatMap(KeyResultText::describeUndo);
         var none = "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.";
         return new RoomDirectory.NotFound(
                 held.isEmpty()
                         ? CommandRefusals.nothingDone(
-                                RefusalCode.UNKNOWN_PLAN, none, "Ask `status` to see the open plans.")
+                                RefusalCode.UNKNOWN_PLAN, none, undo.orElse("Ask `status` to see the open plans."))
                         : CommandRefusals.unknownPlan("I did nothing.", plan, held.size()));
     }
 

@@ -24,6 +24,7 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.PlanExplanation;
 import dev.quorate.core.layout.StepExplanation;
+import dev.quorate.core.notice.KeyResultText;
 import dev.quorate.core.notice.Recap;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
@@ -36,6 +37,7 @@ import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HostResourcesText;
 import dev.quorate.core.question.UrgencyText;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -308,7 +310,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 // After a rebuild, that is where the clients to restart are named.
                 rows.add(Report.Row.text(episode.recap().toLine(Recap.Part.LEFT_TO_DO)));
             } else if (inquiry.topic() == Topic.UNDO) {
-                rows.addFirst(Report.Row.text("A run that has ended cannot be rolled back."));
+                rows.addFirst(Report.Row.text(episode.lastRun()
+                        .filter(run -> run.state() == RunState.DONE)
+                        .flatMap(KeyResultText::describeUndo)
+                        .orElse("A run that has ended cannot be rolled back.")));
             }
         });
         if (inquiry.topic() == Topic.CAUSE) {

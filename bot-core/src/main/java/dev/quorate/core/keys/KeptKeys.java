@@ -2,6 +2,7 @@ package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.database.KeyValueFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -11,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The keys that one request has read from etcd's history. Its plan may expire or be aborted after a compaction, and
 /// they are then the only copy. So they outlive the plan, as a second link to its [KeyFile], and serve the same request
@@ -32,7 +34,8 @@ public record KeptKeys(KeyFolder folder, String request) {
     /// A later request finds fewer keys absent once some are back, so the larger copy stays.
     void keep(DeletedKeys keys) throws IOException {
         var earlier = findFile();
-        if (keys.copy().bytes() > earlier.map(file -> file.toFile().length()).orElse(0L)) {
+        if (Files.size(Path.of(keys.copy().path()))
+                > earlier.map(file -> file.toFile().length()).orElse(0L)) {
             var name = namePrefix() + keys.revision() + "_" + keys.copy().sha256() + FILE_SUFFIX;
             linkOrCopy(Path.of(keys.copy().path()), folder.path().resolve(name));
             if (earlier.isPresent()) {
@@ -50,18 +53,18 @@ public record KeptKeys(KeyFolder folder, String request) {
         }
     }
 
-    Optional<PastKeys> open() throws IOException {
+    /// Opens the values that the earlier plan would have written, or those that it would have replaced.
+    Optional<PastKeys> open(Function<KeyFile.Change, Optional<KeyValueFields>> side) throws IOException {
         return findFile().map(path -> {
             var parts = path.getFileName().toString().split("[_.]", -1);
             return new PastKeys(
-                    Long.parseLong(parts[1]), "my copy for an earlier request", List.of(), (selection, collector) -> {
+                    Long.parseLong(parts[1]),
+                    Optional.empty(),
+                    "my copy for an earlier request",
+                    List.of(),
+                    (selection, collector) -> {
                         try (var file = new KeyFile(path, parts[2])) {
-                            for (var number = 0; number < file.size(); number++) {
-                                var stored = file.read(number);
-                                if (selection.matches(stored.name())) {
-                                    collector.offerWithValue(stored);
-                                }
-                            }
+                            file.toSource(_ -> true, side).scan(selection, collector);
                         }
                     });
         });

@@ -2,7 +2,10 @@ package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.port.KeyValueWriter;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -14,10 +17,18 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four
 /// bytes, and then an `mvccpb.KeyValue` with the key, its revision of creation and its value.
+///
+/// A record without a `mod_revision` is written. One with it is a value that the plan replaces, and that revision
+/// guards the write. Those come first, and a key that has no other record is deleted.
 ///
 /// The keys are numbered in the order in which they were created. So a Kubernetes namespace is back before its objects,
 /// and an owner before what it owns, which the garbage collector would otherwise delete.
@@ -26,7 +37,33 @@ final class KeyFile implements Closeable {
     /// Far more than etcd takes in one request. A damaged length must not fill the memory.
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
-    private record Place(long offset, int length, long createRevision) {}
+    private static final long NO_RECORD = -1;
+
+    /// One key before and after the plan. It exists on at least one side.
+    record Change(Optional<KeyValueFields> replaced, Optional<KeyValueFields> written) {
+
+        private String name() {
+            return written.or(() -> replaced).orElseThrow().name();
+        }
+
+        boolean isKubernetesObject() {
+            return Stream.concat(replaced.stream(), written.stream())
+                    .anyMatch(stored -> new KubernetesValue(stored.value()).isObject());
+        }
+
+        KeyValueWriter.Write toWrite() {
+            var guard = replaced.map(KeyValueFields::modRevision).orElse(KeyValueWriter.ABSENT);
+            return new KeyValueWriter.Write(name(), guard, written.map(KeyValueFields::value));
+        }
+
+        KeyValueWriter.Write toUndo(long writtenAt) {
+            var guard = written.isPresent() ? writtenAt : KeyValueWriter.ABSENT;
+            return new KeyValueWriter.Write(name(), guard, replaced.map(KeyValueFields::value));
+        }
+    }
+
+    /// The offsets of a key's two records.
+    private record Place(long replaced, long written, long createRevision) {}
 
     private final RandomAccessFile file;
     private final List<Place> places;
@@ -48,22 +85,30 @@ final class KeyFile implements Closeable {
         var in = new DataInputStream(
                 new DigestInputStream(new BufferedInputStream(new FileInputStream(file.getFD())), digest));
         var found = new ArrayList<Place>();
+        var unpaired = new LinkedHashMap<Long, Place>();
         var size = file.length();
-
         var offset = 0L;
-        while (offset + Integer.BYTES <= size && found.size() < DeletedKeys.MAX_KEYS) {
+
+        while (offset + Integer.BYTES <= size && found.size() + unpaired.size() <= DeletedKeys.MAX_KEYS) {
             var length = in.readInt();
             if (length <= 0 || length > MAX_RECORD_BYTES) {
                 break;
             }
             var stored = KeyValueFields.of(ByteBuffer.wrap(in.readNBytes(length)));
-            found.add(new Place(offset + Integer.BYTES, length, stored.createRevision()));
+            var name = KeyNameSet.hash(stored.name());
+            if (stored.modRevision() != 0) {
+                unpaired.put(name, new Place(offset, NO_RECORD, stored.createRevision()));
+            } else {
+                var other = unpaired.remove(name);
+                found.add(new Place(other == null ? NO_RECORD : other.replaced(), offset, stored.createRevision()));
+            }
             offset += Integer.BYTES + length;
         }
         if (offset != size || !Sha256.toHex(digest).equals(sha256)) {
             throw new IOException("it is not the one that was approved");
         }
 
+        found.addAll(unpaired.values());
         found.sort(Comparator.comparingLong(Place::createRevision));
         return found;
     }
@@ -72,12 +117,33 @@ final class KeyFile implements Closeable {
         return places.size();
     }
 
-    KeyValueFields read(int number) throws IOException {
+    Change read(int number) throws IOException {
         var place = places.get(number);
-        var bytes = new byte[place.length()];
-        file.seek(place.offset());
+        return new Change(readRecord(place.replaced()), readRecord(place.written()));
+    }
+
+    private Optional<KeyValueFields> readRecord(long offset) throws IOException {
+        if (offset == NO_RECORD) {
+            return Optional.empty();
+        }
+        var length = new byte[Integer.BYTES];
+        file.seek(offset);
+        file.readFully(length);
+        var bytes = new byte[Math.clamp(ByteBuffer.wrap(length).getInt(), 0, MAX_RECORD_BYTES)];
         file.readFully(bytes);
-        return KeyValueFields.of(ByteBuffer.wrap(bytes));
+        return Optional.of(KeyValueFields.of(ByteBuffer.wrap(bytes)));
+    }
+
+    /// Offers one side of some keys as the past, for as long as this file is open.
+    PastKeys.Source toSource(IntPredicate isIncluded, Function<Change, Optional<KeyValueFields>> side) {
+        return (selection, collector) -> {
+            for (var number = 0; number < size(); number++) {
+                var stored = isIncluded.test(number) ? side.apply(read(number)).orElse(null) : null;
+                if (stored != null && selection.matches(stored.name())) {
+                    collector.offerWithValue(stored);
+                }
+            }
+        };
     }
 
     @Override

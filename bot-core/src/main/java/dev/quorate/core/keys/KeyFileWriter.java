@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.ProtobufFields;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.KeyValueWriter;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -27,7 +28,7 @@ final class KeyFileWriter implements Closeable {
     private final FileOutputStream file;
     private final MessageDigest digest = Sha256.newDigest();
     private final DataOutputStream out;
-    private int keys;
+    private long writtenBytes;
     private long bytes;
     private long nextCheckAt;
     private boolean isCommitted;
@@ -41,11 +42,17 @@ final class KeyFileWriter implements Closeable {
         out = new DataOutputStream(new BufferedOutputStream(new DigestOutputStream(file, digest)));
     }
 
-    int keys() {
-        return keys;
+    void addWritten(KeyValueFields stored) throws IOException {
+        var before = bytes;
+        add(stored, KeyValueWriter.ABSENT);
+        writtenBytes += bytes - before;
     }
 
-    void add(KeyValueFields stored) throws IOException {
+    void addReplaced(KeyValueFields present) throws IOException {
+        add(present, present.modRevision());
+    }
+
+    private void add(KeyValueFields stored, long modRevision) throws IOException {
         if (bytes >= nextCheckAt) {
             cancel.throwIfCanceled();
             nextCheckAt = bytes + BYTES_BETWEEN_CHECKS;
@@ -53,11 +60,14 @@ final class KeyFileWriter implements Closeable {
         var record = new ByteArrayOutputStream();
         ProtobufFields.writeBytes(record, 1, toArray(stored.key()));
         ProtobufFields.writeNumber(record, 2, stored.createRevision());
+        if (modRevision != KeyValueWriter.ABSENT) {
+            ProtobufFields.writeNumber(record, 3, modRevision);
+        }
         ProtobufFields.writeBytes(record, 5, toArray(stored.value()));
 
         out.writeInt(record.size());
         record.writeTo(out);
-        keys++;
+
         bytes += Integer.BYTES + record.size();
     }
 
@@ -67,12 +77,12 @@ final class KeyFileWriter implements Closeable {
         return array;
     }
 
-    DeletedKeys.Copy commit() throws IOException {
+    DeletedKeys.Copy commit(int keys) throws IOException {
         out.flush();
         file.getFD().sync();
         folder.sync();
         isCommitted = true;
-        return new DeletedKeys.Copy(path.toString(), Sha256.toHex(digest), keys, bytes);
+        return new DeletedKeys.Copy(path.toString(), Sha256.toHex(digest), keys, writtenBytes);
     }
 
     @Override

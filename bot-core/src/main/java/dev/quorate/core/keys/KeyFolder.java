@@ -10,10 +10,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// The folder with a [KeyFile] and a [KeyJournal] for each open plan of one cluster. Only the bot's user may read it.
+/// The folder with a [KeyFile] and a [KeyJournal] for each recent plan of one cluster. Only the bot's user may read it.
 public record KeyFolder(Path path) {
 
     private static final String FILE_SUFFIX = ".keys";
@@ -27,6 +28,19 @@ public record KeyFolder(Path path) {
 
     static Path journalOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".journal");
+    }
+
+    private static Path undoJournalOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".undo");
+    }
+
+    static Path createUndoJournal(Path file) throws IOException {
+        var journal = undoJournalOf(file);
+        if (!Files.exists(journal)) {
+            Files.createFile(journal, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)));
+            new KeyFolder(Objects.requireNonNull(file.getParent())).sync();
+        }
+        return journal;
     }
 
     /// Returns a new, empty file, which has an empty journal. A journal that is missing later was therefore lost.
@@ -48,19 +62,26 @@ public record KeyFolder(Path path) {
     }
 
     public static void delete(Path file) throws IOException {
+        Files.deleteIfExists(undoJournalOf(file));
         Files.deleteIfExists(journalOf(file));
         Files.deleteIfExists(file);
     }
 
-    /// Deletes the files that no open plan names, because they hold values that people have deleted.
+    /// Deletes the files that no open plan names, because they hold values that people have deleted. One whose run
+    /// has written stays for a day, so that the run can be undone.
     public void deleteUnused(Supplier<Set<String>> pathsInUse, Instant now) throws IOException {
         if (!Files.isDirectory(path)) {
             return;
         }
         try (var files = Files.newDirectoryStream(path, "*{" + FILE_SUFFIX + "," + KeptKeys.FILE_SUFFIX + "}")) {
             for (var file : files) {
-                var age = Duration.between(Files.getLastModifiedTime(file).toInstant(), now);
-                var lifetime = file.toString().endsWith(FILE_SUFFIX) ? UNUSED_LIFETIME : KeptKeys.LIFETIME;
+                var hasRun = journalOf(file).toFile().length() > 0;
+                var age = Duration.between(
+                        Files.getLastModifiedTime(hasRun ? journalOf(file) : file)
+                                .toInstant(),
+                        now);
+                var lifetime =
+                        hasRun || file.toString().endsWith(KeptKeys.FILE_SUFFIX) ? KeptKeys.LIFETIME : UNUSED_LIFETIME;
                 if (age.compareTo(lifetime) > 0 && !pathsInUse.get().contains(file.toString())) {
                     delete(file);
                 }

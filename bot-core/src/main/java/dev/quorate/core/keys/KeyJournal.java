@@ -10,10 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// What has become of each key of a [KeyFile]. Each line is a word and some numbers; keys appear only as their numbers.
 ///
@@ -21,12 +18,12 @@ import java.util.stream.IntStream;
 /// |------------------------|---------------------------------------------------------------------|
 /// | `sent REVISION KEY...` | a transaction for these keys is about to be sent, after this revision |
 /// | `written REVISION`     | it was applied at this revision                                     |
-/// | `failed KEY...`        | it was not applied, and these of its keys existed                   |
+/// | `failed KEY...`        | it was not applied, and clients had changed these of its keys       |
 /// | `unknown`              | nobody can tell any more                                            |
 final class KeyJournal implements Closeable {
 
     private static final long PENDING = 0;
-    private static final long EXISTING = -1;
+    private static final long CHANGED = -1;
     private static final long UNKNOWN = -2;
 
     /// `keys` are numbers in the file. The transaction can only have been applied after the revision `after`.
@@ -72,7 +69,7 @@ final class KeyJournal implements Closeable {
         var sent = unanswered.orElseThrow().keys();
         switch (words[0]) {
             case "written" -> sent.forEach(key -> states[key] = numbers.getFirst());
-            case "failed" -> numbers.forEach(key -> states[key.intValue()] = EXISTING);
+            case "failed" -> numbers.forEach(key -> states[key.intValue()] = CHANGED);
             case "unknown" -> sent.forEach(key -> states[key] = UNKNOWN);
             default -> throw new IllegalArgumentException("not a line of a journal");
         }
@@ -95,8 +92,8 @@ final class KeyJournal implements Closeable {
         append("written " + revision, List.of());
     }
 
-    void noteNotApplied(List<Integer> existing) throws IOException {
-        append("failed", existing);
+    void noteNotApplied(List<Integer> changed) throws IOException {
+        append("failed", changed);
     }
 
     void noteUnknown() throws IOException {
@@ -111,20 +108,21 @@ final class KeyJournal implements Closeable {
         return states[key] == PENDING;
     }
 
-    /// Returns the keys that were written, by the revision of their transaction.
-    SortedMap<Long, List<Integer>> listWritten() {
-        return IntStream.range(0, states.length)
-                .filter(key -> states[key] > 0)
-                .boxed()
-                .collect(Collectors.groupingBy(key -> states[key], TreeMap::new, Collectors.toList()));
+    /// Returns the revision of the key's write, or 0 if it is not known to be written.
+    long writtenAt(int key) {
+        return Math.max(0, states[key]);
+    }
+
+    boolean mayBeWritten(int key) {
+        return states[key] > 0 || states[key] == UNKNOWN;
     }
 
     long countWritten() {
         return Arrays.stream(states).filter(state -> state > 0).count();
     }
 
-    long countExisting() {
-        return Arrays.stream(states).filter(state -> state == EXISTING).count();
+    long countChanged() {
+        return Arrays.stream(states).filter(state -> state == CHANGED).count();
     }
 
     long countUnknown() {

@@ -14,18 +14,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/// Writes the keys of an approved [KeyFile] into etcd, or removes them again.
+/// Writes the keys of an approved [KeyFile] into etcd, or puts back what they have replaced.
 ///
 /// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only
-/// if all its keys are absent. Otherwise etcd names those that exist, and the rest go into the next batch.
+/// if no client has changed any of its keys. Otherwise etcd names those, and the rest go into the next batch.
 ///
 /// A [KeyJournal] has each batch before it is sent. So the work can be taken up again after a crash, a stop or a lost
 /// answer, and never repeats a write: [LostAnswerResolver] first settles the one batch without an answer. The journal
-/// also has the revision of each write, which is how the undo knows that nobody has changed a key since.
+/// also has the revision of each write, which guards its undo. The undo is the same work with a journal of its own.
 public final class KeyRestorer {
 
     /// etcd's default for `max-txn-ops`. A batch is halved whenever etcd finds it too large.
@@ -36,8 +37,11 @@ public final class KeyRestorer {
 
     private final KeyFile file;
     private final KeyJournal journal;
+
+    /// The journal of the work that this one undoes.
+    private final Optional<KeyJournal> undone;
+
     private final KeyValueWriter etcd;
-    private final BooleanSupplier mayContinue;
     private int batchKeys = MAX_BATCH_KEYS;
 
     /// The work ends before its last key.
@@ -51,11 +55,11 @@ public final class KeyRestorer {
         }
     }
 
-    private KeyRestorer(KeyFile file, KeyJournal journal, KeyValueWriter etcd, BooleanSupplier mayContinue) {
+    private KeyRestorer(KeyFile file, KeyJournal journal, Optional<KeyJournal> undone, KeyValueWriter etcd) {
         this.file = file;
         this.journal = journal;
+        this.undone = undone;
         this.etcd = etcd;
-        this.mayContinue = mayContinue;
     }
 
     /// Does what is left of the action. `mayContinue` is asked before each transaction.
@@ -67,20 +71,20 @@ public final class KeyRestorer {
         }
 
         // Without this, a damaged file would also keep a run from ending that has written nothing.
-        if (KeyJournal.isEmpty(KeyFolder.journalOf(path))
-                && action.as(Action.RemoveRestoredKeys.class).isPresent()) {
+        if (KeyJournal.isEmpty(KeyFolder.journalOf(path)) && action.isUndo()) {
             return new CallOutcome.Done(List.of("I had written no key."));
         }
 
         try (var file = new KeyFile(path, action.sha256());
                 var journal = new KeyJournal(KeyFolder.journalOf(path), file.size())) {
-            var restorer = new KeyRestorer(file, journal, etcd, mayContinue);
+            var restorer = new KeyRestorer(file, journal, Optional.empty(), etcd);
             restorer.settleLostAnswer();
-            return new CallOutcome.Done(List.of(
-                    switch (action) {
-                        case Action.RestoreKeys _ -> restorer.restore();
-                        case Action.RemoveRestoredKeys _ -> restorer.remove();
-                    }));
+            if (action.isUndo()) {
+                return new CallOutcome.Done(List.of(restorer.undo(KeyFolder.createUndoJournal(path), mayContinue)));
+            }
+            restorer.writeAll(mayContinue);
+            return new CallOutcome.Done(List.of(restorer.describeWritten(
+                    action.as(Action.RestoreKeys.class).isPresent() ? "restored" : "reverted")));
         } catch (Halted e) {
             return e.outcome;
         } catch (KeyValueReader.Unanswered e) {
@@ -90,14 +94,28 @@ public final class KeyRestorer {
         }
     }
 
+    private String undo(Path undoJournal, BooleanSupplier mayContinue) throws IOException, Halted {
+        try (var back = new KeyJournal(undoJournal, file.size())) {
+            var restorer = new KeyRestorer(file, back, Optional.of(journal), etcd);
+            restorer.settleLostAnswer();
+            restorer.writeAll(mayContinue);
+
+            return "I had changed " + Amounts.count(journal.countWritten(), "key") + ", and took "
+                    + back.countWritten() + " back." + describeConflicts(back)
+                    + describeUnknown(
+                            journal.countUnknown() + back.countUnknown(),
+                            "`changes` shows what has become of such keys.");
+        }
+    }
+
     private void settleLostAnswer() throws IOException {
         var batch = journal.unanswered().orElse(null);
         if (batch == null) {
             return;
         }
-        var sent = new ArrayList<KeyValueFields>();
+        var sent = new ArrayList<KeyValueWriter.Write>();
         for (var number : batch.keys()) {
-            sent.add(file.read(number));
+            sent.add(toWrite(number, file.read(number)));
         }
 
         switch (new LostAnswerResolver(etcd, sent, batch.after()).resolve()) {
@@ -107,59 +125,68 @@ public final class KeyRestorer {
         }
     }
 
-    private String restore() throws IOException, Halted {
+    private KeyValueWriter.Write toWrite(int number, KeyFile.Change change) {
+        return undone.isPresent() ? change.toUndo(undone.get().writtenAt(number)) : change.toWrite();
+    }
+
+    private boolean isPending(int number) {
+        return journal.isPending(number) && (undone.isEmpty() || undone.get().writtenAt(number) > 0);
+    }
+
+    private void writeAll(BooleanSupplier mayContinue) throws IOException, Halted {
         var revision = etcd.readRevision();
 
         for (var first = 0; first < file.size(); first++) {
-            while (journal.isPending(first)) {
+            while (isPending(first)) {
                 if (!mayContinue.getAsBoolean()) {
+                    var all = undone.map(KeyJournal::countWritten).orElse((long) file.size());
                     throw new Halted(new CallOutcome.NotNow(
-                            "I stopped after " + journal.countWritten() + " of " + Amounts.count(file.size(), "key")));
+                            "I stopped after " + journal.countWritten() + " of " + Amounts.count(all, "key")));
                 }
                 revision = Math.max(revision, write(readBatch(first), revision));
             }
         }
-
-        var existing = journal.countExisting();
-        return "I restored " + Amounts.count(journal.countWritten(), "key") + "."
-                + (existing == 0
-                        ? ""
-                        : " I left " + Amounts.count(existing, "key") + " alone that clients had created meanwhile.")
-                + describeUnknown(
-                        "I did not send that again. Ask for the same keys again to see whether any is missing.");
     }
 
-    /// Returns the next keys that are still to be written, by their numbers.
-    private SequencedMap<Integer, KeyValueFields> readBatch(int first) throws IOException {
-        var batch = new LinkedHashMap<Integer, KeyValueFields>();
+    /// Returns the next keys that are still to be written, by their numbers. A Kubernetes object goes alone: a watch
+    /// that breaks amid a revision resumes after it, and would miss the other objects.
+    private SequencedMap<Integer, KeyValueWriter.Write> readBatch(int first) throws IOException {
+        var batch = new LinkedHashMap<Integer, KeyValueWriter.Write>();
         var bytes = 0L;
 
         for (var number = first; number < file.size() && batch.size() < batchKeys; number++) {
-            if (journal.isPending(number)) {
-                var stored = file.read(number);
-                bytes += KeyValueWriter.requestBytes(stored);
-                if (bytes > MAX_BATCH_BYTES && !batch.isEmpty()) {
+            if (isPending(number)) {
+                var change = file.read(number);
+                var write = toWrite(number, change);
+                var isAlone = change.isKubernetesObject();
+                bytes += write.requestBytes();
+                if (!batch.isEmpty() && (isAlone || bytes > MAX_BATCH_BYTES)) {
                     break;
                 }
-                batch.put(number, stored);
+                batch.put(number, write);
+                if (isAlone) {
+                    break;
+                }
             }
         }
         return batch;
     }
 
     /// Returns a revision that the cluster has reached.
-    private long write(SequencedMap<Integer, KeyValueFields> batch, long after) throws IOException, Halted {
+    private long write(SequencedMap<Integer, KeyValueWriter.Write> batch, long after) throws IOException, Halted {
         journal.noteSending(new KeyJournal.Batch(after, List.copyOf(batch.keySet())));
 
-        return switch (etcd.putIfAbsent(List.copyOf(batch.values()))) {
+        return switch (etcd.commit(List.copyOf(batch.values()))) {
             case KeyValueWriter.Applied(var revision) -> {
                 journal.noteWritten(revision);
                 yield revision;
             }
             case KeyValueWriter.Conflict(var revision, var present) -> {
-                var names = present.stream().map(KeyValueFields::key).collect(Collectors.toSet());
+                var revisions =
+                        present.stream().collect(Collectors.toMap(KeyValueFields::name, KeyValueFields::modRevision));
                 journal.noteNotApplied(batch.entrySet().stream()
-                        .filter(key -> names.contains(key.getValue().key()))
+                        .filter(key -> key.getValue().modRevision()
+                                != revisions.getOrDefault(key.getValue().key(), KeyValueWriter.ABSENT))
                         .map(Map.Entry::getKey)
                         .toList());
                 yield revision;
@@ -186,54 +213,21 @@ public final class KeyRestorer {
         batchKeys = refused / 2;
     }
 
-    /// Needs no journal of its own, because a key that is deleted no longer has the revision of our write.
-    private String remove() throws IOException, Halted {
-        var changed = 0L;
-        for (var batch : journal.listWritten().entrySet()) {
-            var names = new ArrayList<String>();
-            for (var number : batch.getValue()) {
-                names.add(file.read(number).name());
-            }
-            changed += removeUnchanged(names, batch.getKey());
-        }
-
-        var written = journal.countWritten();
-        return (changed == 0
-                        ? "I had written " + Amounts.count(written, "key") + ", and none of them is left."
-                        : "I had written " + Amounts.count(written, "key") + ". " + changed
-                                + Amounts.plural(changed, " stays, because a client has", " stay, because clients have")
-                                + " changed " + Amounts.plural(changed, "it", "them") + " since. No other is left.")
-                + describeUnknown("I removed none of those.");
+    private String describeWritten(String verb) {
+        return "I " + verb + " " + Amounts.count(journal.countWritten(), "key") + "." + describeConflicts(journal)
+                + describeUnknown(
+                        journal.countUnknown(),
+                        "I did not send that again. Ask for the same keys again to see whether any is left.");
     }
 
-    /// Returns how many of these keys exist with a later change.
-    private long removeUnchanged(List<String> names, long writtenAt) throws Halted {
-        var changed = 0L;
-
-        while (!names.isEmpty()) {
-            if (!mayContinue.getAsBoolean()) {
-                throw new Halted(new CallOutcome.NotNow("I stopped before I had removed all my keys"));
-            }
-            var batch = names.subList(0, Math.min(batchKeys, names.size()));
-            switch (etcd.deleteIfUnchanged(List.copyOf(batch), writtenAt)) {
-                case KeyValueWriter.Applied _ -> batch.clear();
-                case KeyValueWriter.Conflict(_, var present) -> {
-                    var unchanged = present.stream()
-                            .filter(key -> key.modRevision() == writtenAt)
-                            .map(KeyValueFields::name)
-                            .toList();
-                    changed += present.size() - unchanged.size();
-                    batch.retainAll(unchanged);
-                }
-                case KeyValueWriter.TooLarge _ -> halveBatches(batch.size());
-                case KeyValueWriter.Failed(var outcome) -> throw new Halted(outcome);
-            }
-        }
-        return changed;
+    private static String describeConflicts(KeyJournal journal) {
+        var changed = journal.countChanged();
+        return changed == 0
+                ? ""
+                : " I left " + Amounts.count(changed, "key") + " alone that clients had changed meanwhile.";
     }
 
-    private String describeUnknown(String consequence) {
-        var unknown = journal.countUnknown();
+    private static String describeUnknown(long unknown, String consequence) {
         return unknown == 0
                 ? ""
                 : " I lost etcd's answer to a write of " + Amounts.count(unknown, "key")

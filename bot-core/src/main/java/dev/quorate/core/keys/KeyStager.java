@@ -3,16 +3,23 @@ package dev.quorate.core.keys;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// Copies the keys that a request would bring back into a [KeyFile], before the plan is made. A compaction or a deleted
+/// Copies the keys that a request would write or replace into a [KeyFile], before the plan is made. A compaction or a
+/// deleted
 /// snapshot can then no longer take them away. It changes nothing in the cluster.
 ///
 /// - `cancel`: also ends the copying when the bot's disk gets short
@@ -25,7 +32,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
     /// A namespace is written a few times while it terminates.
     private static final int MAX_STEPS_BACK = 20;
 
-    /// `someNames` are a few of the keys that come back. They are confidential.
+    /// `someNames` are a few of the keys that the plan changes. They are confidential.
     public record Staged(DeletedKeys keys, List<String> someNames) {}
 
     private sealed interface Attempt {}
@@ -37,12 +44,9 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
 
     /// `when` is a moment's word, or the name of a snapshot.
     public Staged stage(KeyPattern pattern, String when) throws IOException {
-        var earlier = kept.open();
+        var earlier = kept.open(KeyFile.Change::written);
         try {
-            var staged = stageFromPast(pattern, when);
-            if (staged.keys().isOnlyInHistory()) {
-                kept.keep(staged.keys());
-            }
+            var staged = keepIfOnlyInHistory(stageFromPast(pattern, when));
             if (earlier.isEmpty() || staged.keys().revision() >= earlier.get().revision()) {
                 return staged;
             }
@@ -53,6 +57,93 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
         }
         // The history is compacted, and no snapshot is as new.
         return ((Finished) stage(pattern, earlier.get(), Optional.empty())).staged();
+    }
+
+    /// Copies what it takes to undo the changes between two moments, which must be in their order.
+    public Staged stage(RevertRequest request) throws IOException {
+        try {
+            return keepIfOnlyInHistory(readExactly(request, request.from(), before -> {
+                if (request.to().isEmpty()) {
+                    var now = new HistoryKeySource(etcd, etcd.readRevision());
+                    return stage(
+                            request, before, new PastKeys(now.revision(), Optional.empty(), "", List.of(), now), now);
+                }
+                return readExactly(request, request.to().get(), after -> stage(request, before, after));
+            }));
+        } catch (KeysUnavailable e) {
+            var before = kept.open(KeyFile.Change::written).orElseThrow(() -> e);
+            return stage(request, before, kept.open(KeyFile.Change::replaced).orElseThrow(() -> e));
+        }
+    }
+
+    /// Copies what it takes to undo a run that has ended, from the values that it has replaced.
+    public Staged stageUndo(RevertRequest request, Action.OnKeys run) throws IOException {
+        var path = Path.of(run.path());
+        if (!Files.exists(path)) {
+            throw new KeysUnavailable(
+                    "I keep the values that a run has replaced for a day, and have none of that plan.",
+                    BotCommand.changes(request.keys()) + " lists the changes that I can still undo.");
+        }
+        try (var file = new KeyFile(path, run.sha256());
+                var journal = new KeyJournal(KeyFolder.journalOf(path), file.size())) {
+            Function<PastKeys.Source, PastKeys> state = source ->
+                    new PastKeys(0, Optional.empty(), "my copy of what that run has replaced", List.of(), source);
+            return stage(
+                    request,
+                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replaced)),
+                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::written)));
+        }
+    }
+
+    /// An older snapshot cannot stand in for a revision, because other changes would be undone too.
+    private Staged readExactly(RevertRequest request, String when, PastKeys.Reading<Staged> reading)
+            throws IOException {
+        return past.read(when, keys -> {
+            if (RestorePoint.parse(when, Instant.EPOCH).orElse(null) instanceof RestorePoint.AtRevision(var revision)
+                    && revision != keys.revision()) {
+                throw new KeysUnavailable(
+                        "etcd has compacted revision " + revision + ", and no change log and no snapshot has it.",
+                        BotCommand.changes(request.keys()) + " lists the changes that I can still undo.");
+            }
+            return reading.read(keys);
+        });
+    }
+
+    private Staged stage(RevertRequest request, PastKeys before, PastKeys after) throws IOException {
+        if (after.revision() < before.revision()) {
+            throw new KeysUnavailable(
+                    "Revision " + before.revision() + " is later than revision " + after.revision() + ".",
+                    "Name the moment before the changes after `from`, and the one after them after `to`.");
+        }
+        return stage(request, before, after, new HistoryKeySource(etcd, etcd.readRevision()));
+    }
+
+    private Staged stage(RevertRequest request, PastKeys before, PastKeys after, PastKeys.Source now)
+            throws IOException {
+        var typed = request.keys();
+        var earlier = typed.isPrefix() ? Optional.<KeyValueFields>empty() : before.read(typed.key());
+        var named = earlier.isPresent() || typed.isPrefix() ? earlier : after.read(typed.key());
+        var container =
+                named.isPresent() ? KeySelection.ofContainer(named.get()) : KeySelection.ofUsualContainer(typed);
+        if (container.isPresent()
+                && earlier.filter(one -> new KubernetesValue(one.value()).isTerminating())
+                        .isPresent()) {
+            throw refuseTerminating(typed);
+        }
+
+        var meant = named.isPresent() || container.isPresent() ? typed : typed.asPrefix();
+        var selection = container.orElse(KeySelection.of(meant));
+        try (var file = new KeyFileWriter(kept.folder(), cancel)) {
+            return new ChangedKeyCollector(request, selection, new KeyCopier(selection, etcd, file))
+                    .copy(meant, before.withWarnings(after.warnings()), after, now);
+        }
+    }
+
+    private Staged keepIfOnlyInHistory(Staged staged) throws IOException {
+        if (staged.keys().isOnlyInHistory()) {
+            kept.keep(staged.keys());
+        }
+        return staged;
     }
 
     private Staged stageFromPast(KeyPattern pattern, String when) throws IOException {
@@ -78,54 +169,43 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
 
         if (named.isEmpty()) {
             // A namespace does not stand for the others whose names begin like it.
-            var objects =
-                    pattern.isPrefix() ? Optional.<KeySelection>empty() : KeySelection.ofUsualNamespace(pattern.key());
+            var objects = KeySelection.ofUsualContainer(pattern);
             var meant = objects.isPresent() ? pattern : pattern.asPrefix();
-            return copy(meant, objects.orElse(KeySelection.of(meant)), keys, keys.warnings());
+            return copy(meant, objects.orElse(KeySelection.of(meant)), keys);
         }
-        var namespace = KeySelection.ofNamespace(named.get());
+        var namespace = KeySelection.ofContainer(named.get());
         if (namespace.isEmpty()) {
-            return copy(pattern, KeySelection.of(pattern), keys, keys.warnings());
+            return copy(pattern, KeySelection.of(pattern), keys);
         }
 
         var value = new KubernetesValue(named.get().value());
         if (value.isTerminating()) {
             return new TooLate(named.get());
         }
-        var warnings = new ArrayList<>(keys.warnings());
+        var warnings = new ArrayList<String>();
         if (later.isPresent()) {
-            warnings.add("The namespace was terminating at the moment that you named, so I went back to before that.");
+            warnings.add("It was terminating at the moment that you named, so I went back to before that.");
         }
         if (value.isEncrypted()) {
-            warnings.add("WARNING: The namespace is encrypted, so I cannot see whether it was terminating at revision "
-                    + keys.revision() + ". If it was, Kubernetes deletes it again.");
+            warnings.add(
+                    "WARNING: " + pattern + " is encrypted, so I cannot see whether it was terminating at revision "
+                            + keys.revision() + ". If it was, Kubernetes deletes it again.");
         }
-        return copy(pattern, namespace.get(), keys, warnings);
+        return copy(pattern, namespace.get(), keys.withWarnings(warnings));
     }
 
-    private Attempt copy(KeyPattern pattern, KeySelection selection, PastKeys keys, List<String> warnings)
-            throws IOException {
+    private Attempt copy(KeyPattern pattern, KeySelection selection, PastKeys keys) throws IOException {
         try (var file = new KeyFileWriter(kept.folder(), cancel)) {
-            var collector = new AbsentKeyCollector(selection, etcd, file);
+            var copier = new KeyCopier(selection, etcd, file);
+            var collector = new AbsentKeyCollector(selection, etcd, copier);
             keys.source().scan(selection, collector);
-
-            var kubernetes = collector.readKubernetesFacts();
-            var found = new DeletedKeys(
-                    pattern,
-                    keys.revision(),
-                    keys.origin(),
-                    keys.source() instanceof HistoryKeySource,
-                    warnings,
-                    file.commit(),
-                    collector.leftOut(),
-                    kubernetes);
-            return new Finished(new Staged(found, collector.firstNames()));
+            return new Finished(copier.finish(pattern, keys, collector.countExisting(), Optional.empty()));
         }
     }
 
     private static KeysUnavailable refuseTerminating(KeyPattern namespace) {
         return new KeysUnavailable(
-                "The namespace was terminating at that moment, and I cannot find it as it was before.",
+                namespace + " was terminating at that moment, and I cannot find it as it was before.",
                 "Ask again with an earlier moment or snapshot. " + BotCommand.changes(namespace)
                         + " shows when its deletion began.");
     }

@@ -3,19 +3,42 @@ package dev.quorate.core.keys;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyValueFields;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A cluster's keys as they were at one revision.
 ///
+/// - `at`: when the cluster had them, if that is known
 /// - `origin`: where they are read, such as `my change log`
 /// - `warnings`: remarks for the card on how that may differ from what was asked for
-public record PastKeys(long revision, String origin, List<String> warnings, Source source) {
+public record PastKeys(long revision, Optional<Instant> at, String origin, List<String> warnings, Source source) {
 
     public interface Source {
         /// Offers each selected key once, in any order.
         void scan(KeySelection selection, Collector collector) throws IOException;
+
+        default void scan(KeySelection selection, Predicate<String> isNeeded, KeyValueFields.Visitor visitor)
+                throws IOException {
+            scan(selection, new Collector() {
+                @Override
+                public boolean offer(String key) {
+                    return isNeeded.test(key);
+                }
+
+                @Override
+                public void take(KeyValueFields stored) throws IOException {
+                    visitor.visit(stored);
+                }
+            });
+        }
+
+        /// Names the selected keys that were written or deleted afterwards, as far as this source knows.
+        default void scanLaterChanges(KeySelection selection, Consumer<String> changed) throws IOException {}
     }
 
     public interface Collector {
@@ -45,17 +68,16 @@ public record PastKeys(long revision, String origin, List<String> warnings, Sour
 
     Optional<KeyValueFields> read(String key) throws IOException {
         var found = new ArrayList<KeyValueFields>();
-        source.scan(KeySelection.of(new KeyPattern(key, false)), new Collector() {
-            @Override
-            public boolean offer(String name) {
-                return true;
-            }
-
-            @Override
-            public void take(KeyValueFields stored) {
-                found.add(stored);
-            }
-        });
+        source.scan(KeySelection.of(new KeyPattern(key, false)), _ -> true, found::add);
         return found.stream().findFirst();
+    }
+
+    PastKeys withWarnings(List<String> more) {
+        return new PastKeys(
+                revision,
+                at,
+                origin,
+                Stream.concat(warnings.stream(), more.stream()).distinct().toList(),
+                source);
     }
 }

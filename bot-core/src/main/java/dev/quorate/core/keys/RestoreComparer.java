@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Compares the keys and values of a restore with those that the cluster serves. It holds only hashes, of at most
 /// [KeyNameSet#MAX_KEYS] keys, and gives up after `limit`.
@@ -42,6 +43,7 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
     public static PastKeys keysIn(Path snapshot, long revision) {
         return new PastKeys(
                 revision,
+                Optional.empty(),
                 "a snapshot",
                 List.of(),
                 (selection, collector) ->

@@ -106,6 +106,9 @@ record PlanRiskText(Plan plan) {
         if (describeLoss("").isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
             return Optional.empty();
         }
+        if (plan.actions(Action.RevertKeys.class).findAny().isPresent()) {
+            return Optional.of("Clients see each change at once. No later write is lost, and no member stops.");
+        }
         if (plan.restoresKeys()) {
             return Optional.of(
                     "No key is overwritten, and no member stops. Clients may act on a key as soon as it is back.");

@@ -56,6 +56,7 @@ public final class CompletedRunText {
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
                         + warnOfFullDatabase(verified)
+                        + KeyResultText.describeUndo(progress).map(" "::concat).orElse("")
                         + listFollowUps(plan)
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)

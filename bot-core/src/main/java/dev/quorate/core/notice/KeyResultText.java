@@ -1,6 +1,8 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a run has done to keys. Only the answer to its action knows that, because clients write on.
-final class KeyResultText {
+public final class KeyResultText {
 
     private KeyResultText() {}
 
@@ -18,7 +20,7 @@ final class KeyResultText {
         return progress.plan().restoresKeys()
                         && progress.begun() > progress.verified()
                         && progress.mark().step() == progress.begun()
-                ? " Some of the restored keys may be in etcd now."
+                ? " Some of the plan's keys may be changed by now."
                 : "";
     }
 
@@ -34,5 +36,13 @@ final class KeyResultText {
                 .findFirst()
                 .filter(acted -> acted.mark().isUndo() == progress.mark().isUndo())
                 .map(acted -> String.join(" ", acted.notes()));
+    }
+
+    /// Returns a sentence with the command that undoes this run, if its keys can be reverted once it is done.
+    public static Optional<String> describeUndo(RunProgress progress) {
+        return progress.plan().typedRemarks().has(Remark.Kind.REVERTIBLE)
+                ? Optional.of("To undo it within a day, say "
+                        + BotCommand.revertRun(progress.digest().brief()) + ".")
+                : Optional.empty();
     }
 }

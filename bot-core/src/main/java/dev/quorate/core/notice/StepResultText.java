@@ -39,6 +39,8 @@ final class StepResultText {
             case Action.DisarmAlarms _ -> "Disarmed the alarms";
             case Action.Compact compact -> "Compacted the history up to revision " + compact.revision();
             case Action.RestoreKeys _ -> "Restored the keys that were absent";
+            case Action.RevertKeys _ -> "Reverted the keys that nobody had changed";
+            case Action.UndoRevertedKeys _ -> "Put back the replaced keys that nobody had changed";
             case Action.RemoveRestoredKeys _ -> "Deleted the restored keys that nobody had changed";
             case Action.Defragment one -> "Defragmented " + one.endpoint().host();
         };

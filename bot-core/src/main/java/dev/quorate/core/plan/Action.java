@@ -190,6 +190,10 @@ public sealed interface Action {
 
         String sha256();
 
+        default boolean isUndo() {
+            return this instanceof RemoveRestoredKeys || this instanceof UndoRevertedKeys;
+        }
+
         @Override
         default Effects effects() {
             return Effects.ofLeaderCall(new Change.None());
@@ -201,6 +205,12 @@ public sealed interface Action {
 
     /// Undoes RestoreKeys: deletes each key whose last change is that write.
     record RemoveRestoredKeys(String path, String sha256) implements OnKeys {}
+
+    /// Create, overwrite or delete each of the file's keys whose last change is still the one that the file names.
+    record RevertKeys(String path, String sha256, int keys) implements OnKeys {}
+
+    /// Undoes RevertKeys: puts back what it has replaced, for each key whose last change is that write.
+    record UndoRevertedKeys(String path, String sha256) implements OnKeys {}
 
     /// A command on a host over SSH, or a change of a pod.
     sealed interface OnHost extends Action

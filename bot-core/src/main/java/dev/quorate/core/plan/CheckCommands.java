@@ -40,6 +40,7 @@ record CheckCommands(StepEndpoints endpoints, Generation generation) {
                     CureCheck.OwnedBy _,
                     CertificateCheck _,
                     KeyCheck.KeysWritten _,
+                    KeyCheck.KeysReverted _,
                     KeyCheck.KeysRemoved _,
                     VolumeCheck _ -> List.of();
             case PodCheck onPod ->

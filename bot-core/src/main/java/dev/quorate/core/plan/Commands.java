@@ -109,6 +109,13 @@ public final class Commands {
                         "# if mod(KEY) = 0, then put KEY VALUE");
             case Action.RemoveRestoredKeys _ ->
                 List.of("# for each key that was written: if mod(KEY) is still that write, then del KEY");
+            case Action.RevertKeys(var path, var sha256, _) ->
+                List.of(
+                        "# for each key in " + path + " (sha256 " + sha256 + "), in a transaction:",
+                        "# if mod(KEY) is still the one in the file, then put KEY VALUE, or del KEY");
+            case Action.UndoRevertedKeys _ ->
+                List.of("# for each key that was changed: if mod(KEY) is still that change, then put back what it"
+                        + " replaced");
             case Action.Compact(var at, var revision) ->
                 List.of(new EtcdctlCommands(at, etcdctl.generation())
                         .command("--command-timeout=30m compaction --physical " + revision));

@@ -78,7 +78,26 @@ public sealed interface KeyCheck extends Check {
         }
     }
 
-    /// The same for the undo.
+    /// The same for a plan that also overwrites or deletes keys, and for its undo.
+    record KeysReverted() implements KeyCheck {
+
+        @Override
+        public String words() {
+            return "etcd has changed each key, or has answered that a client was first";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Verdict.not("some keys may not be changed yet");
+        }
+
+        @Override
+        public Verdict onceConfirmed(ClusterState seen) {
+            return Verdict.holds(words());
+        }
+    }
+
+    /// The same for the undo of a restore.
     record KeysRemoved() implements KeyCheck {
 
         @Override

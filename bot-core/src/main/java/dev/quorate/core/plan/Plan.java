@@ -213,7 +213,7 @@ public record Plan(
 
     /// Whether the plan writes keys. It then needs a quorum, and no particular member or host.
     public boolean restoresKeys() {
-        return actions(Action.RestoreKeys.class).findAny().isPresent();
+        return actions(Action.OnKeys.class).findAny().isPresent();
     }
 
     public boolean renewsCertificates() {

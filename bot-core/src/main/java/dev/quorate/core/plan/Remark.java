@@ -70,7 +70,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// Clients of etcd 3 have written v2 keys, which the run can compare only in part.
         V2_KEYS(""),
         /// A recovery starts from a backup of etcd 2, whose new cluster id takes over from the present one.
-        FROM_BACKUP(WARNING_LABEL);
+        FROM_BACKUP(WARNING_LABEL),
+        /// The keys of the finished run can be reverted. Its result then has the command.
+        REVERTIBLE("");
 
         private final String label;
 

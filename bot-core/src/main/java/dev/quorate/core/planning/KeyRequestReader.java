@@ -1,40 +1,50 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.KeysUnavailable;
+import dev.quorate.core.keys.RevertRequest;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/// Reads the keys that `restore keys` names, so that its runbook can plan from their counts.
-public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch watch) {
+/// Reads the keys that `restore keys` or `revert keys` names, so that its runbook can plan from their counts.
+public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch watch, RunRecorder recorder) {
 
     private static final Duration READ_DEADLINE = Duration.ofSeconds(15);
 
+    private static final String REVERT_KEYS = "revert-keys";
     private static final int MAX_NAME_LENGTH = 100;
 
     public sealed interface Result {}
 
-    /// `names` is for the asker's eyes only. It is empty if no key comes back.
+    /// `names` is for the asker's eyes only. It is empty if no key changes.
     public record Read(ClusterState seen, Optional<Report> names) implements Result {}
 
     public record Refused(Refusal refusal) implements Result {}
@@ -57,20 +67,82 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
         }
 
         var ask = new Ask(request.runbook(), seen.name(), request.slots(), request.reason(), "");
-        var keys = KeyPattern.parse(ask.word("PREFIX")).orElseThrow();
+        var wanted = RevertRequest.of(ask).inOrder(seen.at());
+        var isRevert = request.runbook().equals(REVERT_KEYS);
+
         try (var etcd = cluster.etcd().openKeyReader(endpoint.get(), READ_DEADLINE)) {
+            var words = isRevert ? wanted.command().typed() : wanted.keys().word() + " " + wanted.from();
             var staged = snapshots.stageKeys(
                     seen.name(),
                     new SnapshotProvider.KeyRequest(
-                            keys,
-                            ask.word("WHEN"),
+                            wanted.keys(),
+                            words,
                             health.id(),
                             etcd,
                             time -> watch.findRevisionAt(seen.name(), time),
-                            progress));
-            return new Read(seen.with(seen.exam().withDeletedKeys(staged.keys())), listNames(staged));
+                            progress),
+                    stager ->
+                            isRevert ? stageRevert(stager, wanted, seen) : stager.stage(wanted.keys(), wanted.from()));
+            var keys =
+                    wanted.from().equalsIgnoreCase("latest") ? warnOfNewerValues(staged.keys(), seen) : staged.keys();
+            return new Read(seen.with(seen.exam().withDeletedKeys(keys)), listNames(staged));
         } catch (IOException e) {
-            return new Refused(toRefusal(e, "I did not plan to restore keys in " + seen.name() + "."));
+            return new Refused(toRefusal(
+                    e, "I did not plan to " + (isRevert ? "revert" : "restore") + " keys in " + seen.name() + "."));
+        }
+    }
+
+    private KeyStager.Staged stageRevert(KeyStager stager, RevertRequest wanted, ClusterState seen) throws IOException {
+        if (wanted.plan().isEmpty()) {
+            return stager.stage(wanted);
+        }
+        var plan = wanted.plan().get();
+        var run = recorder.findNewestRun(plan, List.of(seen.name()));
+        var action =
+                run.flatMap(found -> found.plan().actions(Action.OnKeys.class).findFirst());
+        if (run.isEmpty() || action.isEmpty()) {
+            throw new KeysUnavailable(
+                    "I know no plan " + plan + " that has written keys in " + seen.name() + ".",
+                    "`history` lists the plans.");
+        }
+        if (!run.get().state().isOver()) {
+            throw new KeysUnavailable("Plan " + plan + " has not ended.", "`status " + plan + "` shows how to end it.");
+        }
+        return stager.stageUndo(wanted, action.get());
+    }
+
+    /// `latest` is a snapshot here, although the change log or etcd's history may have later values. A card is public,
+    /// so the command names only the typed keys.
+    private DeletedKeys warnOfNewerValues(DeletedKeys keys, ClusterState seen) {
+        var kinds = keys.reverted().isPresent()
+                ? Set.of(ChangeKind.DELETED, ChangeKind.OVERWRITTEN)
+                : Set.of(ChangeKind.DELETED);
+        var changes = BotCommand.changes(keys.pattern());
+        try {
+            var summary = seen.schedule().changeLog().isOn()
+                    ? snapshots.summarizeChanges(
+                            seen.name(), keys.pattern(), kinds, keys.at().orElse(Instant.EPOCH), seen.at())
+                    : snapshots
+                            .summarizeHistory(seen.name(), keys.pattern(), kinds)
+                            .summary();
+            var newer = summary.entries().ranked().stream()
+                    .filter(entry ->
+                            entry.previous() > keys.revision() && entry.undo().hasCommand() && !entry.isBusy())
+                    .toList();
+            if (newer.isEmpty()) {
+                return keys;
+            }
+            var span = newer.getFirst().span();
+            var command = newer.getFirst()
+                    .toRequest(keys.pattern(), Long.toString(span.before()), Optional.of(Long.toString(span.last())))
+                    .command();
+            return keys.withWarning("WARNING: `latest` is my newest snapshot, and I have newer values of these keys. "
+                    + (newer.size() == 1
+                            ? "To get those, ask " + command + " instead."
+                            : changes + " prints the commands for those."));
+        } catch (IOException _) {
+            return keys.withWarning(
+                    "WARNING: `latest` is my newest snapshot, and I cannot tell whether keys have changed after it.");
         }
     }
 
@@ -94,11 +166,12 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
             return Optional.empty();
         }
 
+        var verb = staged.keys().reverted().isPresent() ? "be reverted:" : "come back:";
         var rows = new ArrayList<Report.Row>();
         rows.add(Report.Row.text(
                 names.size() == count
-                        ? "These keys would come back:"
-                        : "These are " + names.size() + " of the " + count + " keys that would come back:"));
+                        ? "These keys would " + verb
+                        : "These are " + names.size() + " of the " + count + " keys that would " + verb));
         names.forEach(key ->
                 rows.add(Report.Row.quote(TextEscaper.truncate(new KeyPattern(key, false).word(), MAX_NAME_LENGTH))));
         return Optional.of(Report.of(rows));

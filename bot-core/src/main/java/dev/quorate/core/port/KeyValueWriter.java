@@ -1,21 +1,29 @@
 package dev.quorate.core.port;
 
 import dev.quorate.core.database.KeyValueFields;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
-/// Adds the two transactions of `restore keys`. Each is sent once, and changes all of its keys or none.
+/// Adds the transactions of `restore keys` and `revert keys`. Each is sent once, and changes all of its keys or none.
 public interface KeyValueWriter extends KeyValueReader {
 
-    /// Creates these keys, without a lease, if none of them exists.
-    Result putIfAbsent(List<KeyValueFields> keys);
+    /// The revision of a key that does not exist.
+    long ABSENT = 0;
 
-    /// Deletes these keys, if the last change of each is at this revision.
-    Result deleteIfUnchanged(List<String> keys, long modRevision);
+    /// Gives a key this value without a lease, or deletes it if there is none.
+    ///
+    /// - `modRevision`: the revision that the key's last change must have, or [#ABSENT]
+    record Write(String key, long modRevision, Optional<ByteBuffer> value) {
 
-    /// Returns how many bytes a key adds to a request of [#putIfAbsent]. It is compared, written, and else read.
-    static int requestBytes(KeyValueFields stored) {
-        return 3 * stored.key().remaining() + stored.value().remaining() + 128;
+        /// Returns how many bytes this adds to a request. The key is compared, written, and else read.
+        public int requestBytes() {
+            return 3 * key.length() + value.map(ByteBuffer::remaining).orElse(0) + 128;
+        }
     }
+
+    /// Applies these writes, if each key has the revision that its write expects.
+    Result commit(List<Write> writes);
 
     sealed interface Result {}
 

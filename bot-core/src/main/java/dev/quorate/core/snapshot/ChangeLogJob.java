@@ -1,12 +1,11 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -321,26 +320,10 @@ final class ChangeLogJob {
         return reading;
     }
 
-    /// The reading begins at a snapshot from before `from`, because a key may have got its lease long before.
-    ChangeSummary summarize(KeyPattern wanted, Instant from, Instant to) throws IOException {
+    ChangeSummary summarize(KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) throws IOException {
         try (var reading = new ChangeLogReading(log, calls, host.isLeading())) {
-            return reading.run(catalog -> {
-                var counter = new ChangeCounter(wanted, from, to);
-                for (var stretch : catalog.stretches()) {
-                    if (stretch.end().at().isBefore(from)
-                            || stretch.start().at().isAfter(to)) {
-                        continue;
-                    }
-                    var base = stretch.toSpan(false).map(span -> span.findBase(new RestorePoint.AtTime(from)));
-                    var baseRevision = base.map(Snapshot::revision).orElse(0L);
-                    var first = stretch.start().revision() + 1;
-                    var files = stretch.listFiles(first, stretch.end().revision()).stream()
-                            .filter(file -> (!file.to().isBefore(from) || file.last() > baseRevision)
-                                    && !file.from().isAfter(to));
-                    counter.count(reading.open(files.toList(), first)::nextChange, index.readLeasedKeys(base));
-                }
-                return counter.toSummary(reading.problems().isEmpty());
-            });
+            return reading.run(
+                    catalog -> new ChangeLogSummarizer(index, reading, from, to).summarize(catalog, wanted, kinds));
         }
     }
 }

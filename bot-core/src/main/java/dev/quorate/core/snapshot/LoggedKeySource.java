@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /// Reads past keys from a snapshot and the changes after it. That is a replay of the selected keys only, which needs
 /// neither etcd nor a copy of the database.
@@ -38,6 +39,17 @@ record LoggedKeySource(
                 baseRevision,
                 key -> selection.matches(key) && !lastChanges.containsKey(KeyNameSet.hash(key)),
                 collector::offerWithValue);
+    }
+
+    @Override
+    public void scanLaterChanges(KeySelection selection, Consumer<String> changed) throws IOException {
+        var changes = reading.supply(stretch, revision, stretch.end().revision());
+        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
+            var key = KeyValueFields.of(next.get().stored()).name();
+            if (selection.matches(key)) {
+                changed.accept(key);
+            }
+        }
     }
 
     /// Returns the revision of each selected key's last change, by the hash of its name. A first pass for that spares

@@ -16,11 +16,12 @@ import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Chooses where `restore keys` reads a moment: in the change log, else in etcd's own history, else in a snapshot.
+/// Chooses where the keys of a moment are read: in the change log, else in etcd's own history, else in a snapshot.
 record PastKeysFinder(
         SnapshotIndex index,
         SnapshotFetcher fetcher,
@@ -90,27 +91,28 @@ record PastKeysFinder(
                             "The cluster is at revision " + now + ", and I have no revision " + revision + " of it.",
                             "Ask again with an earlier revision, or with one of the snapshots that `snapshots` lists.");
                 }
-                yield Optional.of(inHistory(revision, List.of()));
+                yield Optional.of(inHistory(revision, Optional.empty(), List.of()));
             }
             case RestorePoint.AtTime(var time) ->
                 request.revisionAt()
                         .apply(time)
                         .map(seen -> inHistory(
                                 seen.revision(),
+                                Optional.of(seen.at()),
                                 List.of("WARNING: etcd's history has no times. Revision " + seen.revision()
                                         + " is the last one that I noted before " + Utc.clock(time) + ", at "
                                         + Utc.clock(seen.at()) + ". Later writes to these keys do not come back.")));
         };
     }
 
-    private PastKeys inHistory(long revision, List<String> warnings) {
-        return new PastKeys(revision, "etcd's history", warnings, new HistoryKeySource(request.etcd(), revision));
+    private PastKeys inHistory(long revision, Optional<Instant> at, List<String> warnings) {
+        return new PastKeys(revision, at, "etcd's history", warnings, new HistoryKeySource(request.etcd(), revision));
     }
 
     /// A snapshot has etcd's history since the last compaction, so the first one after a revision may have that too.
     private Optional<PastKeys> openSnapshotFor(RestorePoint point, String problem) throws IOException {
         var revision = point instanceof RestorePoint.AtRevision(var named) ? named : Long.MAX_VALUE;
-        var own = listOwnSnapshots();
+        var own = listOwnSnapshots(point);
 
         var later = own.reversed().stream()
                 .filter(one -> one.revision() >= revision && index.catalog().isOnDisk(one))
@@ -134,12 +136,13 @@ record PastKeysFinder(
         return Optional.of(openSnapshot(earlier.get().fileName(), revision, List.of(warning)));
     }
 
-    /// The newest comes first. The revisions of a cluster with another id name other data.
-    private List<Snapshot> listOwnSnapshots() {
+    /// The newest comes first. The revisions of a cluster with another id name other data, but its times do not.
+    private List<Snapshot> listOwnSnapshots(RestorePoint point) {
         return index.catalog()
                 .undamaged()
                 .filter(one -> !one.isOfAnotherTool() && !one.isReplayed())
-                .filter(one -> one.provenance().cluster().stream().allMatch(request.cluster()::equals))
+                .filter(one -> point instanceof RestorePoint.AtTime
+                        || one.provenance().cluster().stream().allMatch(request.cluster()::equals))
                 .toList();
     }
 
@@ -165,7 +168,7 @@ record PastKeysFinder(
                 .orElseThrow(() -> new KeysUnavailable(
                         "`" + name + "` is no time, no revision, and no snapshot in "
                                 + index.ports().folder().path() + ".",
-                        "Ask again with a time in UTC, a revision, or a name that `snapshots` lists."));
+                        "Ask again with a time, a revision, or a name that `snapshots` lists."));
         var damage = index.ports().tester().findDamage(file, cancel);
         if (damage.isPresent()) {
             throw new KeysUnavailable(
@@ -181,9 +184,13 @@ record PastKeysFinder(
             all.add("WARNING: I cannot confirm that this snapshot is of the cluster that answers now. Check where it"
                     + " is from.");
         }
-        var origin = "the snapshot `" + name + "`" + (file.isOfAnotherTool() ? "" : " of " + Utc.day(file.at()));
+        var origin = "the snapshot `" + name + "`";
+        var at = file.isOfAnotherTool() || revision < ending.revision()
+                ? Optional.<Instant>empty()
+                : Optional.of(file.at());
         return new PastKeys(
                 revision,
+                at,
                 origin,
                 all,
                 (selection, collector) ->

@@ -121,9 +121,10 @@ final class PointInTimeRestorer {
             return Optional.empty();
         }
         return Optional.of(fetcher.refusal(
-                Utc.day(time) + " is in the future. I read times in UTC, and it is now " + Utc.clock(now) + ".",
-                "Ask again with the time in UTC. For an earlier day add the date, as in `"
-                        + time.minus(Duration.ofDays(1)) + "`."));
+                Utc.day(time) + " is in the future. A time without a zone is in UTC, where it is now " + Utc.clock(now)
+                        + ".",
+                "Ask again with your zone or the day, as in `15:25 CET` or `yesterday 15:25`, or like `30"
+                        + " minutes ago`."));
     }
 
     /// Opens the keys of a moment without making a snapshot of it. Empty if the log does not reach it.
@@ -142,7 +143,12 @@ final class PointInTimeRestorer {
         var base = findBase(reading, target, progress);
         var source = new LoggedKeySource(
                 reading, target.stretch(), Path.of(base.file().path()), base.revision(), target.revision());
-        return Optional.of(new PastKeys(target.revision(), "my change log", target.remarks(), source));
+        // A revision's data lasted until the next change.
+        var at = point instanceof RestorePoint.AtTime(var time)
+                ? Optional.of(time)
+                : reading.readFirstChange(target.stretch(), target.revision() + 1)
+                        .map(ChangeRecord.Received::at);
+        return Optional.of(new PastKeys(target.revision(), at, "my change log", target.remarks(), source));
     }
 
     SnapshotProvider.Result obtain(ChangeLogReading reading, RestorePoint point, Consumer<String> progress) {

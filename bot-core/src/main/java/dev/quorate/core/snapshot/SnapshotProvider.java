@@ -1,12 +1,14 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Plan;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -38,14 +41,22 @@ public interface SnapshotProvider {
     }
 
     /// Reads the change log, which may take long. The message of an IOException is a clause for people.
-    default ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to)
+    default ChangeSummary summarizeChanges(
+            ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to)
             throws IOException {
         throw new IOException("I keep no change log of " + cluster);
     }
 
     /// Like `summarizeChanges`, from the history that etcd has not compacted yet.
-    default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
+    default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+            throws IOException {
         throw new IOException("this cluster does not send its changes");
+    }
+
+    /// Like `summarizeChanges`, from the differences between the snapshots on the bot's disk.
+    default SnapshotComparer.Result compareSnapshots(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+            throws IOException {
+        return new SnapshotComparer.Result(List.of(), Optional.empty());
     }
 
     /// Reads the keys of a moment from the change log alone. Empty if that does not reach it.
@@ -54,18 +65,22 @@ public interface SnapshotProvider {
         return Optional.empty();
     }
 
-    /// Copies the keys that a request would bring back, which may take long.
-    default KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request) throws IOException {
+    /// Copies the keys that a request would write or replace, which may take long.
+    default KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request, Staging work) throws IOException {
         throw new IOException("I have no folder for the snapshots of " + cluster);
     }
 
-    /// - `when`: a file name, `latest`, or a moment
+    interface Staging {
+        KeyStager.Staged stage(KeyStager stager) throws IOException;
+    }
+
+    /// - `words`: a text that is equal for equal requests
     /// - `cluster`: the id of the cluster that `etcd` is connected to
     /// - `revisionAt`: the last revision that the watch has noted by a time
     /// - `progress`: is told if the work may take long
     record KeyRequest(
             KeyPattern keys,
-            String when,
+            String words,
             ClusterId cluster,
             KeyValueReader etcd,
             Function<Instant, Optional<ChangeLogState.Position>> revisionAt,

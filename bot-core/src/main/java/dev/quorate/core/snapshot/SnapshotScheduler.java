@@ -1,17 +1,20 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
+import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -20,8 +23,10 @@ import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +55,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     /// Each transfer needs memory. A storage that hangs gives up its turn at its deadline.
     private static final int MAX_COPIERS = 4;
+
+    /// After this time, `changes` opens no further snapshot.
+    private static final Duration COMPARISON_TIME = Duration.ofSeconds(20);
     private static final Duration KEY_COUNT_INTERVAL = Duration.ofMinutes(1);
     private static final String CRASH_REASON =
             "the snapshot job failed with an internal error (see `journalctl -u quorate`)";
@@ -204,8 +212,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private Set<String> keyFilesInUse() {
         return context.open().get().stream()
-                .flatMap(run -> run.plan().actions(Action.RestoreKeys.class))
-                .map(Action.RestoreKeys::path)
+                .flatMap(run -> run.plan().actions(Action.OnKeys.class))
+                .map(Action.OnKeys::path)
                 .collect(Collectors.toSet());
     }
 
@@ -294,19 +302,43 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
-    public ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to)
+    public ChangeSummary summarizeChanges(
+            ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to)
             throws IOException {
         var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
         return changeLog.isPresent()
-                ? changeLog.get().summarize(wanted, from, to)
-                : SnapshotProvider.super.summarizeChanges(cluster, wanted, from, to);
+                ? changeLog.get().summarize(wanted, kinds, from, to)
+                : SnapshotProvider.super.summarizeChanges(cluster, wanted, kinds, from, to);
     }
 
     @Override
-    public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) throws IOException {
+    public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+            throws IOException {
         var known = Objects.requireNonNull(clusters.get(cluster)).known();
         var leased = known.readLeasedKeys(known.catalogWithoutRecord().latestOnDisk());
-        return known.ports().source().summarizeHistory(wanted, leased, clock);
+        return known.ports().source().summarizeHistory(wanted, kinds, leased, clock);
+    }
+
+    @Override
+    public SnapshotComparer.Result compareSnapshots(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+            throws IOException {
+        var known = Objects.requireNonNull(clusters.get(cluster)).known();
+        var catalog = known.catalogWithoutRecord();
+        var states = new ArrayList<SnapshotComparer.State>();
+        known.ports()
+                .source()
+                .findLiveKeys()
+                .ifPresent(keys -> states.add(new SnapshotComparer.State(Optional.empty(), keys)));
+        catalog.undamaged()
+                .filter(one -> catalog.isOnDisk(one) && !one.isOfAnotherTool() && !one.isReplayed())
+                .forEach(one -> states.add(new SnapshotComparer.State(
+                        Optional.of(one),
+                        RestoreComparer.keysIn(Path.of(one.path()), one.revision())
+                                .source())));
+
+        var deadline = clock.elapsed().plus(COMPARISON_TIME);
+        return SnapshotComparer.compare(
+                wanted, kinds, states, () -> clock.elapsed().compareTo(deadline) < 0);
     }
 
     @Override
@@ -331,7 +363,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     /// One request at a time, because each needs memory for the names of its keys.
     @Override
-    public KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request) throws IOException {
+    public KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request, Staging work) throws IOException {
         activeRestores.incrementAndGet();
         stagingKeys.lock();
         try {
@@ -339,11 +371,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var ports = found.known().ports();
             var cancel = ports.cancelIfDiskLow(0, this::requireLeadingBot);
             var finder = new PastKeysFinder(found.known(), found.fetcher(), found.changeLog(), request, cancel);
-            var moment = RestorePoint.parse(request.when(), clock.now()).map(RestorePoint::word);
-            var kept = new KeptKeys(
-                    KeyFolder.beside(ports.folder()),
-                    request.cluster() + " " + request.keys().word() + " " + moment.orElse(request.when()));
-            return new KeyStager(finder, request.etcd(), kept, cancel).stage(request.keys(), request.when());
+            var kept = new KeptKeys(KeyFolder.beside(ports.folder()), request.cluster() + " " + request.words());
+            return work.stage(new KeyStager(finder, request.etcd(), kept, cancel));
         } finally {
             stagingKeys.unlock();
             activeRestores.decrementAndGet();

@@ -11,7 +11,10 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.keys.HistoryKeySource;
+import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
@@ -97,14 +100,28 @@ public final class SnapshotSource {
     }
 
     /// Asks a follower if one serves, because the member applies no write while it loads its history.
-    ChangeSummary.OfHistory summarizeHistory(KeyPattern wanted, LeasedKeys leased, Clock clock) throws IOException {
-        var member = readEndpoints().stream()
+    ChangeSummary.OfHistory summarizeHistory(KeyPattern wanted, Set<ChangeKind> kinds, LeasedKeys leased, Clock clock)
+            throws IOException {
+        var member = findServingFollower().orElseThrow(() -> new IOException("no member has a quorum"));
+        var last = ((EndpointView.Current) member.reading()).revision();
+        return new HistorySummarizer(etcd, member.endpoint(), clock).summarize(wanted, kinds, last, leased);
+    }
+
+    private Optional<EndpointView.Answered> findServingFollower() {
+        return readEndpoints().stream()
                 .filter(EndpointView.Answered::isServing)
                 .min(Comparator.comparing(
-                        view -> view.status().memberId().equals(view.status().leader())))
-                .orElseThrow(() -> new IOException("no member has a quorum"));
-        var last = ((EndpointView.Current) member.reading()).revision();
-        return new HistorySummarizer(etcd, member.endpoint(), clock).summarize(wanted, last, leased);
+                        view -> view.status().memberId().equals(view.status().leader())));
+    }
+
+    /// Returns the keys that the cluster serves now, unless it has no quorum.
+    Optional<PastKeys.Source> findLiveKeys() {
+        return findServingFollower().map(member -> (selection, collector) -> {
+            try (var reader = etcd.openKeyReader(member.endpoint(), READ_TIMEOUT)) {
+                new HistoryKeySource(reader, ((EndpointView.Current) member.reading()).revision())
+                        .scan(selection, collector);
+            }
+        });
     }
 
     CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// Keys with names and values, for `restore keys`. Each transaction takes one revision of the simulated cluster. They
@@ -52,17 +53,22 @@ public final class SimulatedValues implements KeyValueWriter {
     }
 
     @Override
-    public Result putIfAbsent(List<KeyValueFields> keys) {
-        var present = find(keys.stream().map(KeyValueFields::name).toList(), NOW);
-        return present.isEmpty() ? new Applied(commit(keys, List.of())) : new Conflict(readRevision(), present);
-    }
-
-    @Override
-    public Result deleteIfUnchanged(List<String> keys, long modRevision) {
-        var present = find(keys, NOW);
-        return present.stream().filter(key -> key.modRevision() == modRevision).count() == keys.size()
-                ? new Applied(commit(List.of(), keys))
-                : new Conflict(readRevision(), present);
+    public Result commit(List<Write> writes) {
+        var present = find(writes.stream().map(Write::key).toList(), NOW);
+        var expected = writes.stream()
+                .filter(write -> write.modRevision() != ABSENT)
+                .collect(Collectors.toMap(Write::key, Write::modRevision));
+        if (!present.stream()
+                .collect(Collectors.toMap(KeyValueFields::name, KeyValueFields::modRevision))
+                .equals(expected)) {
+            return new Conflict(readRevision(), present);
+        }
+        var written = writes.stream()
+                .flatMap(write -> write.value().stream()
+                        .map(value -> new KeyValueFields(
+                                StandardCharsets.ISO_8859_1.encode(write.key()), 0, 0, 0, value, 0)));
+        var deleted = writes.stream().filter(write -> write.value().isEmpty()).map(Write::key);
+        return new Applied(commit(written.toList(), deleted.toList()));
     }
 
     @Override

@@ -12,15 +12,8 @@ import java.util.function.BooleanSupplier;
 record LeaderOnlyKeyWriter(KeyValueWriter etcd, BooleanSupplier mayAct) implements KeyValueWriter {
 
     @Override
-    public Result putIfAbsent(List<KeyValueFields> keys) {
-        return mayAct.getAsBoolean() ? etcd.putIfAbsent(keys) : new Failed(LeaderOnlyEtcd.NOT_LEADING_BOT);
-    }
-
-    @Override
-    public Result deleteIfUnchanged(List<String> keys, long modRevision) {
-        return mayAct.getAsBoolean()
-                ? etcd.deleteIfUnchanged(keys, modRevision)
-                : new Failed(LeaderOnlyEtcd.NOT_LEADING_BOT);
+    public Result commit(List<Write> writes) {
+        return mayAct.getAsBoolean() ? etcd.commit(writes) : new Failed(LeaderOnlyEtcd.NOT_LEADING_BOT);
     }
 
     @Override

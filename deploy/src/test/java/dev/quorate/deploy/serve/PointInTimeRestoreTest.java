@@ -9,6 +9,7 @@ import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -78,7 +80,11 @@ final class PointInTimeRestoreTest {
     private ChangeSummary summarize() throws IOException {
         return bot.scheduler()
                 .summarizeChanges(
-                        LoggingBot.PROD, KeyPattern.ALL, bot.clock.now().minusSeconds(3600), bot.clock.now());
+                        LoggingBot.PROD,
+                        KeyPattern.ALL,
+                        Set.of(ChangeKind.DELETED),
+                        bot.clock.now().minusSeconds(3600),
+                        bot.clock.now());
     }
 
     private Path lastFileWithChanges() throws IOException {
@@ -111,9 +117,9 @@ final class PointInTimeRestoreTest {
                 .containsExactly(
                         new ChangeSummary.Prefix("/shop/orders/", 4000, 4000, 0),
                         new ChangeSummary.Prefix("/shop/carts/", 8, 0, 0));
-        assertThat(summary.deletions())
+        assertThat(summary.entries().ranked())
                 .singleElement()
-                .satisfies(found -> assertThat(found.before()).isEqualTo(before));
+                .satisfies(found -> assertThat(found.span().before()).isEqualTo(before));
         assertRestores(moment, before);
         assertRestores(before + 1, before + 1);
         assertRestores("latest", end);
@@ -140,16 +146,18 @@ final class PointInTimeRestoreTest {
         client.revoke(lease);
         var last = write("/other/", 150);
 
-        var history = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL);
+        var history = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL, Set.of(ChangeKind.DELETED));
 
         assertThat(List.of(history.after(), history.last())).containsExactly(compacted, last);
         assertThat(List.of(summarize(), history.summary()))
-                .allSatisfy(summary -> assertThat(summary.deletions())
-                        .extracting(one -> one.keys().word() + " from " + one.before())
+                .allSatisfy(summary -> assertThat(summary.entries().ranked())
+                        .extracting(
+                                one -> one.keys().word() + " from " + one.span().before())
                         .containsExactly("/shop/ from " + compacted));
 
         client.compact(last);
-        assertThatThrownBy(() -> bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL))
+        assertThatThrownBy(() ->
+                        bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL, Set.of(ChangeKind.DELETED)))
                 .hasMessageContaining("compaction");
     }
 

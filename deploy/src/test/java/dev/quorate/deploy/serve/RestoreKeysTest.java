@@ -2,147 +2,30 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.KubernetesValues;
-import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.wiring.ClusterConnector;
-import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// `restore keys`, typed at a served bot that has only etcd's API.
 @Tag("slow")
 @Tag("programs")
-final class RestoreKeysTest {
-    private static final String SECRET = "hunter2-";
-    private static final String WITH_LOG = "snapshots: {every: 6h, change-log: true}";
-
-    @TempDir
-    Path home;
-
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private final StringBuilder heard = new StringBuilder();
-    private final AtomicInteger passes = new AtomicInteger(Integer.MAX_VALUE);
-    private OneEtcd etcd;
-    private ModelClient client;
-    private ServedBot bot;
-
-    private void startEtcd(String... flags) throws IOException {
-        etcd = new OneEtcd(home.resolve("etcd"), flags);
-        client = new ModelClient(etcd.url());
-        open.addAll(List.of(etcd, client));
-    }
-
-    private void startBot(String settings) {
-        var folder = ServedBot.folder(home.resolve("bot"));
-        var file = folder.write("""
-            store: sqlite:quorate.db
-            clusters:
-              lab:
-                endpoints: ["%s"]
-                rooms: ["console:ops"]
-                %s
-            people:
-              alice: {unix: alice, groups: [etcd-oncall]}
-              bob: {unix: bob, groups: [etcd-oncall]}
-            chats:
-              console: {socket: chat.sock, allow-as: true}
-            """.formatted(etcd.url(), settings));
-        var wiring = ClusterWiring.of(ConfigurationFile.read(file), new SystemClock());
-        bot = new ServedBot(folder, cluster -> {
-            var ports = wiring.connect(cluster);
-            var gated = new LeaderOnlyEtcd(ports.etcd(), () -> {
-                Await.until("the test lets a transaction pass", () -> passes.get() > 0);
-                return passes.getAndDecrement() > 0;
-            });
-            return new ClusterConnector.OpenPorts(gated, ports.hosts(), ports.open());
-        });
-        open.add(bot);
-        Await.until("the console", bot::hasConsole);
-    }
-
-    private void startBotWithLog() {
-        startBot(WITH_LOG);
-        Await.until(
-                "the first snapshot", () -> !listFiles("snapshots/lab", ".db").isEmpty());
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (var part : open.reversed()) {
-            part.close();
-        }
-    }
-
-    private List<Path> listFiles(String folder, String suffix) throws IOException {
-        try (var files = Files.walk(home.resolve("bot"))) {
-            return files.filter(file -> file.resolveSibling("").endsWith(folder)
-                            && file.toString().endsWith(suffix))
-                    .toList();
-        }
-    }
-
-    private String say(String person, String words) {
-        var said = words.matches("approve .*|abort|resume")
-                ? bot.says(person, words)
-                : bot.says(person, words, "--no-wait");
-        said.awaits("the end of `" + words + "`", said::hasEnded);
-        heard.append(said.text());
-        return said.text().replaceAll("\\s+", " ");
-    }
-
-    private String approve(String card) {
-        var id = Pattern.compile("approve ([0-9a-f]{8})").matcher(card);
-        assertThat(id.find()).as(card).isTrue();
-        return say("bob", "approve " + id.group(1));
-    }
-
-    private long put(String prefix, int count) {
-        IntStream.range(0, count).forEach(number -> client.put(prefix + number, SECRET + number));
-        return client.revision();
-    }
-
-    private void delete(String prefix) {
-        client.write(Map.of(), 0, prefix);
-    }
-
-    /// The compaction waits for the change log, as one that comes minutes later would.
-    private void compactAfterLog() {
-        client.put("/other", "");
-        var question = "preview restore keys /other from " + client.revision();
-        Await.until("the change log", () -> say("alice", question).contains("in my change log"));
-        client.compact(client.revision());
-    }
-
-    private Map<String, String> read(String prefix) throws IOException {
-        var lines = etcd.ctl("get", "--prefix", prefix).lines().toList();
-        return IntStream.range(0, lines.size() / 2)
-                .boxed()
-                .collect(Collectors.toMap(at -> lines.get(2 * at), at -> lines.get(2 * at + 1)));
-    }
-
+final class RestoreKeysTest extends ServedKeysFixture {
     @Test
     void keys_come_back_from_the_change_log_and_no_client_loses_a_write() throws Exception {
         startEtcd();
@@ -194,7 +77,7 @@ final class RestoreKeysTest {
         stop.awaits("the stop is heard", () -> !stop.text().isEmpty());
         passes.set(Integer.MAX_VALUE);
         run.awaits("the run is stopped", run::hasEnded);
-        assertThat(run.text()).contains("Some of the restored keys may be in etcd");
+        assertThat(run.text()).contains("Some of the plan's keys may be changed");
         assertThat(read("/shop/")).hasSizeBetween(128, 256);
         etcd.ctl("del", "/shop/0");
         etcd.ctl("put", "/shop/1", "changed");
@@ -215,7 +98,7 @@ final class RestoreKeysTest {
     void an_abort_leaves_only_what_clients_have_written() throws Exception {
         stopAmidKeys();
 
-        assertThat(say("bob", "abort")).contains("1 stays, because a client has changed it");
+        assertThat(say("bob", "abort")).contains("I left 2 keys alone");
         assertThat(read("/shop/")).isEqualTo(Map.of("/shop/1", "changed", "/shop/299", "created"));
     }
 
@@ -266,9 +149,11 @@ final class RestoreKeysTest {
             var stored = writer.read("/shop/0", written).orElseThrow();
             var refused = new KeyValueWriter.Failed(LeaderOnlyEtcd.NOT_LEADING_BOT);
 
-            assertThat(writer.deleteIfUnchanged(List.of("/shop/0"), written)).isEqualTo(refused);
+            assertThat(writer.commit(List.of(new KeyValueWriter.Write("/shop/0", written, Optional.empty()))))
+                    .isEqualTo(refused);
             delete("/shop/");
-            assertThat(writer.putIfAbsent(List.of(stored))).isEqualTo(refused);
+            assertThat(writer.commit(List.of(new KeyValueWriter.Write("/shop/0", 0, Optional.of(stored.value())))))
+                    .isEqualTo(refused);
         }
         assertThat(read("/shop/")).isEmpty();
     }
@@ -284,7 +169,7 @@ final class RestoreKeysTest {
         startBot("");
 
         var answer = say("alice", "somebody deleted the keys under /shop/ by mistake, how do we get them back");
-        var offered = Pattern.compile("restore keys \\S+ from \\d+")
+        var offered = Pattern.compile("revert keys \\S+ from \\d+ to \\d+")
                 .matcher(answer)
                 .results()
                 .toList();
@@ -358,11 +243,8 @@ final class RestoreKeysTest {
 
         var card = say("alice", "restore keys " + namespace + " from " + amid);
         assertThat(card)
-                .contains(
-                        "4 keys come back as they were at revision " + before,
-                        "so I went back",
-                        "owner is gone",
-                        "deleted volume");
+                .contains("4 keys come back as they were at revision " + before, "so I went back")
+                .doesNotContain("volume");
         approve(card);
         assertThat(etcd.ctl("get", "--prefix", "/registry/", "--keys-only")
                         .lines()

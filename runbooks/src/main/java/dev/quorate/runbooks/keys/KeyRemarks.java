@@ -5,47 +5,182 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.KubernetesKeys;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What people are told of the keys that a request covers. It counts them, and names none.
-record KeyRemarks(Ask ask, DeletedKeys keys) {
+record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
+
+    /// Equal titles mean equal requests.
+    String title() {
+        var start = phrase.head() + " " + keys.pattern().word() + " from ";
+        if (isUndoOfRun()) {
+            return spell(Map.of());
+        }
+        return keys.reverted()
+                .map(reverted -> spell(Map.of(
+                        "PREFIX",
+                        keys.pattern().word(),
+                        "WHEN",
+                        "revision " + keys.revision(),
+                        "END",
+                        Long.toString(reverted.last()))))
+                .orElse(start + "revision " + keys.revision());
+    }
+
+    boolean replacesKeys() {
+        return keys.reverted()
+                .filter(reverted -> reverted.returning() < keys.copy().keys())
+                .isPresent();
+    }
 
     Remarks forCard() {
         var remarks = new Remarks.Builder();
-        var count = keys.copy().keys();
-        remarks.add(
-                Remark.Kind.KEYS,
-                Amounts.count(count, "key") + Amounts.plural(count, " comes back as it was", " come back as they were")
-                        + " at revision " + keys.revision() + ", from " + keys.origin() + "." + describeNamespace()
-                        + describeLeftOut());
-
+        remarks.add(Remark.Kind.KEYS, describeChanges() + describeContainer() + describeLeftOut());
         remarks.addAll(keys.warnings());
+        if (countChangedAgain() > 0 && includesChanged()) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    Amounts.count(countChangedAgain(), "key has", "keys have")
+                            + " changed again since. This plan undoes those later changes too.");
+        } else if (countChangedAgain() > 0) {
+            remarks.add("To put the changed keys back too, ask `" + spell(Map.of("changed", "changed")) + "` instead.");
+        }
         keys.kubernetes().ifPresent(objects -> warnOfKubernetes(objects, remarks));
+
+        // The undo of restored objects would delete them, which is for kubectl.
+        if (replacesKeys() || keys.kubernetes().isEmpty()) {
+            remarks.add(
+                    Remark.Kind.REVERTIBLE,
+                    replacesKeys()
+                            ? "I keep the replaced values for a day, so that this run can be undone."
+                            : "This run can be undone for a day.");
+        }
         remarks.add("The approval covers the keys and values with the SHA-256 "
-                + keys.copy().sha256().substring(0, 12) + ". To see names in private, say `preview "
-                + BotCommand.restoreKeys(keys.pattern(), ask.word("WHEN")).typed() + "`.");
+                + keys.copy().sha256().substring(0, 12) + ". To see names in private, say `preview " + spell(Map.of())
+                + "`.");
         return remarks.build();
+    }
+
+    private String describeChanges() {
+        var count = keys.copy().keys();
+        if (keys.reverted().isEmpty()) {
+            return Amounts.count(count, "key")
+                    + Amounts.plural(count, " comes back as it was ", " come back as they were ") + describeSource()
+                    + ".";
+        }
+        var reverted = keys.reverted().get();
+        return (describe(reverted.returning(), "was deleted, and comes back", "were deleted, and come back")
+                                + describe(reverted.overwritten(), "gets its earlier value", "get their earlier values")
+                                + describe(
+                                        reverted.deleted(),
+                                        "was created, and is deleted",
+                                        "were created, and are deleted"))
+                        .strip()
+                + Amounts.plural(count, " It will be as it was ", " They will be as they were ") + describeSource()
+                + "." + describeEnd();
+    }
+
+    private String describeSource() {
+        if (isUndoOfRun()) {
+            return "before that run";
+        }
+        return "at revision " + keys.revision()
+                + keys.at().map(at -> " (" + describeTime(at) + ")").orElse("") + ", from " + keys.origin();
+    }
+
+    private String describeEnd() {
+        if (!ask.slots().containsKey("END")) {
+            return isUndoOfRun() ? "" : " That undoes the changes of all clients since then.";
+        }
+        var start = keys.at().orElse(Instant.MIN);
+        return Stream.of("WHEN", "END")
+                .flatMap(slot -> RestorePoint.parse(ask.word(slot), now).stream())
+                .flatMap(point -> point instanceof RestorePoint.AtTime(var time) ? Stream.of(time) : Stream.empty())
+                .max(Comparator.naturalOrder())
+                .filter(start::isBefore)
+                .map(end -> " That undoes the changes of all clients up to " + Utc.day(end) + ".")
+                .orElse("");
+    }
+
+    private String describeTime(Instant at) {
+        return Utc.day(at) + ", " + Amounts.roughly(Duration.between(at, now)) + " ago";
     }
 
     String explainEmpty() {
         var leftOut = describeLeftOut();
+        if (keys.reverted().isPresent()) {
+            return (leftOut.isEmpty() ? "I found no such change of " : "There is nothing to revert for ")
+                    + keys.pattern() + "." + leftOut;
+        }
         return (leftOut.isEmpty() ? "No key matched " : "No key would come back for ") + keys.pattern()
                 + " at revision " + keys.revision() + ", in " + keys.origin() + "." + leftOut;
     }
 
-    private String describeNamespace() {
+    Remedy adviseIfEmpty() {
+        return countChangedAgain() > 0
+                ? Remedy.ofCommand(
+                        "To undo the later changes too, say so.", BotCommand.parse(spell(Map.of("changed", "changed"))))
+                : Remedy.ofCommand(
+                        "See what has happened to these keys, and how to undo it.", BotCommand.changes(keys.pattern()));
+    }
+
+    private boolean isUndoOfRun() {
+        return keys.reverted().isPresent() && keys.revision() == 0;
+    }
+
+    private boolean includesChanged() {
+        return ask.slots().containsKey("changed");
+    }
+
+    private long countChangedAgain() {
+        return keys.reverted().map(DeletedKeys.Reverted::changedAgain).orElse(0L);
+    }
+
+    /// Returns the request with some other words. A time such as `30 minutes ago` is fixed, so that it keeps its
+    /// meaning.
+    private String spell(Map<String, String> otherWords) {
+        var slots = new HashMap<>(ask.slots());
+        slots.replaceAll(
+                (name, value) -> !name.equals("PREFIX") && ask.word(name).endsWith("-ago")
+                        ? new Ask.ForName(RestorePoint.parse(ask.word(name), now)
+                                .map(RestorePoint::word)
+                                .orElse(ask.word(name)))
+                        : value);
+        otherWords.forEach((name, word) -> slots.put(name, new Ask.ForName(word)));
+        return new Ask(ask.runbook(), ask.cluster(), slots, Optional.empty(), ask.asker()).words(phrase);
+    }
+
+    private String describeContainer() {
         return keys.kubernetes()
                         .filter(DeletedKeys.Kubernetes::isWholeNamespace)
                         .isPresent()
-                ? " That covers the namespace and all its objects."
+                ? " That covers the "
+                        + (keys.pattern().key().contains("/customresourcedefinitions/") ? "CRD" : "namespace")
+                        + " and its objects."
                 : "";
     }
 
     private String describeLeftOut() {
         var left = keys.leftOut();
-        return describe(left.existing(), "exists now, and stays as it is", "exist now, and stay as they are")
+        return keys.reverted()
+                        .map(this::describeUnreverted)
+                        .orElseGet(() -> describe(
+                                left.existing(),
+                                "exists now, and keeps its value, even a wrong one",
+                                "exist now, and keep their values, even wrong ones"))
                 + describe(
                         left.leased(), "is left out, because it had a lease", "are left out, because they had a lease")
                 + describe(
@@ -56,6 +191,18 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
                         left.tooLarge(),
                         "is left out, because it is too large for etcd's `max-request-bytes`",
                         "are left out, because they are too large for etcd's `max-request-bytes`");
+    }
+
+    private String describeUnreverted(DeletedKeys.Reverted reverted) {
+        return describe(
+                        includesChanged() ? 0 : reverted.changedAgain(),
+                        "is different by now, because it has changed again, and is left alone",
+                        "are different by now, because they have changed again, and are left alone")
+                + describe(keys.leftOut().existing(), "is already as it was", "are already as they were")
+                + describe(
+                        reverted.createdObjects(),
+                        "is a created Kubernetes object: delete it with kubectl, which runs its finalizers",
+                        "are created Kubernetes objects: delete them with kubectl, which runs their finalizers");
     }
 
     private static String describe(long count, String one, String many) {
@@ -78,19 +225,17 @@ record KeyRemarks(Ask ask, DeletedKeys keys) {
             remarks.add(
                     Remark.Kind.WARNING,
                     "The namespace of " + Amounts.count(objects.withoutNamespace(), "object")
-                            + " is gone or terminating. To bring it back with all its objects, ask "
-                            + BotCommand.restoreKeys(new KeyPattern(findTypedNamespace(), false), ask.word("WHEN"))
-                            + " instead.");
+                            + " is gone or terminating. To bring it back with all its objects, ask `"
+                            + spell(Map.of("PREFIX", new KeyPattern(findTypedNamespace(), false).word()))
+                            + "` instead.");
         }
-        remarks.add(
-                Remark.Kind.WARNING,
-                "Kubernetes deletes an object again if its owner is gone. The contents of a deleted volume do not come"
-                        + " back.");
+
         if (objects.owned() > 0) {
             remarks.add(
                     Remark.Kind.WARNING,
                     Amounts.count(objects.owned(), "object has", "objects have")
-                            + " an owner. kube-controller-manager remembers deleted owners, and may delete their"
+                            + " an owner. Kubernetes deletes an object again if its owner is gone."
+                            + " kube-controller-manager also remembers deleted owners, and may delete their"
                             + " objects even when they are back. To keep such objects, restart it before you"
                             + " approve.");
         }

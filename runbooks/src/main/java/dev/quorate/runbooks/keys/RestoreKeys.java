@@ -1,38 +1,14 @@
 package dev.quorate.runbooks.keys;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.KeyCheck;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Undo;
-import dev.quorate.core.plan.Verdict;
-import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.RefusalFactory;
-import dev.quorate.runbooks.steps.VerifySteps;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Brings deleted keys back over etcd's API. It stops no member, and overwrites no key.
 public final class RestoreKeys extends BuiltInRunbook {
-
-    private static final int WAIT_SECONDS = 30;
 
     public RestoreKeys() {
         super("restore-keys", "restore keys PREFIX:KEYS from WHEN:SNAPSHOT", "bring deleted keys back");
@@ -50,93 +26,6 @@ public final class RestoreKeys extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var refusals = RefusalFactory.forRequest(ask);
-        if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
-            return refusals.refuse(
-                    RefusalCode.UNSUPPORTED_VERSION,
-                    "etcd 2 keeps no history of its keys, and I cannot read its backups.",
-                    "Start a backup as a cluster of its own, and copy the keys from there.");
-        }
-        return PlanPipeline.planWithQuorum(ask, seen, now -> {
-            var keys = seen.exam().deletedKeys();
-            if (keys.isEmpty()) {
-                return refusals.refuse(
-                        RefusalCode.CLUSTER_UNREACHABLE, "I could not read its keys.", Remedy.diagnose());
-            }
-            var refusal = findRefusal(now, keys.get(), refusals);
-            return refusal.isPresent() ? refusal.get() : plan(now, keys.get());
-        });
-    }
-
-    private static Optional<Refusal> findRefusal(PlanContext now, DeletedKeys keys, RefusalFactory refusals) {
-        var isStillTerminating = keys.kubernetes()
-                .filter(objects -> objects.isWholeNamespace() && objects.withoutNamespace() > 0)
-                .isPresent();
-
-        return refusals.refuseIf(
-                        keys.copy().keys() == 0,
-                        RefusalCode.NOTHING_TO_DO,
-                        new KeyRemarks(now.ask(), keys).explainEmpty(),
-                        Remedy.ofCommand("Find the moment before the deletion.", BotCommand.changes(keys.pattern())))
-                .or(() -> refusals.refuseIf(
-                        isStillTerminating,
-                        RefusalCode.DATA_AT_RISK,
-                        "The namespace is still terminating, so Kubernetes would delete its objects again.",
-                        Remedy.beforeAskingAgain("Wait until it is gone. `kubectl describe namespace` shows what it"
-                                + " waits for. " + keepCopy(keys))))
-                .or(() -> refusals.refuseIf(
-                        !now.health().alarms().isEmpty(),
-                        RefusalCode.ALARM_RAISED,
-                        "An alarm is raised, so etcd refuses writes. " + keepCopy(keys),
-                        Remedy.diagnose()))
-                .or(() -> checkQuota(now, keys, refusals));
-    }
-
-    private static Optional<Refusal> checkQuota(PlanContext now, DeletedKeys keys, RefusalFactory refusals) {
-        if (!(fitQuota(keys).on(now.seen()) instanceof Verdict.Not(var why, _))) {
-            return Optional.empty();
-        }
-        return Optional.of(refusals.refuse(
-                RefusalCode.QUOTA_EXCEEDED,
-                "etcd could raise the alarm NOSPACE: " + why + ". " + keepCopy(keys),
-                Remedy.ofCommand(
-                        "Ask for a longer prefix, or make room. First see what fills the database.",
-                        BotCommand.SPACE)));
-    }
-
-    /// Whatever the person does next may take until the next compaction, or be one.
-    private static String keepCopy(DeletedKeys keys) {
-        return keys.isOnlyInHistory()
-                ? "Ask " + BotCommand.SAVE_SNAPSHOT + " first, because a compaction would destroy the deleted keys."
-                : "I can still read the deleted keys later, in " + keys.origin() + ".";
-    }
-
-    private static Check fitQuota(DeletedKeys keys) {
-        // etcd stores a revision and some numbers with each key.
-        return new KeyCheck.KeysFitQuota(keys.copy().bytes() + 48L * keys.copy().keys());
-    }
-
-    private static Plan plan(PlanContext now, DeletedKeys keys) {
-        var ask = now.ask();
-        var copy = keys.copy();
-        var write = new Step(
-                "Write " + Amounts.count(copy.keys(), "key")
-                        + Amounts.plural(copy.keys(), ", only if it", ", each only if it") + " is absent",
-                Risk.CHANGING,
-                ask.cluster().value(),
-                new Check.Anything(),
-                new Action.RestoreKeys(copy.path(), copy.sha256(), copy.keys()),
-                new KeyCheck.KeysWritten(),
-                new Undo.By(
-                        "delete the keys that this run has written, and that nobody has changed since",
-                        List.of(new Action.RemoveRestoredKeys(copy.path(), copy.sha256())),
-                        new KeyCheck.KeysRemoved()),
-                WAIT_SECONDS);
-
-        return now.planWithoutComparison(
-                "restore keys " + keys.pattern().word() + " from revision " + keys.revision() + " in " + ask.cluster(),
-                List.of(),
-                new KeyRemarks(ask, keys).forCard(),
-                List.of(VerifySteps.waitUntil(ask, "Check the quota", fitQuota(keys), WAIT_SECONDS), write));
+        return KeyPlanner.plan(ask, phrase(), seen);
     }
 }

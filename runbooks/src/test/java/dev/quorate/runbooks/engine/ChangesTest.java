@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.changelog.ChangeEntry;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Position;
@@ -16,6 +17,7 @@ import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.intake.ChangesReport;
@@ -31,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +45,8 @@ final class ChangesTest {
     private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
     private static final FreeTextParser PARSER =
             new FreeTextParser(GRAMMAR, new KnownNames(List.of(Scene.NAME), List.of(), () -> false));
-    private static final ChangeSummary NOTHING = new ChangeSummary(List.of(), List.of(), List.of(), 0, true);
+    private static final ChangeSummary NOTHING =
+            new ChangeSummary(List.of(), List.of(), ChangeSummary.Entries.NONE, true);
 
     /// A log of the last six hours.
     private record Log(ChangeSummary summary) implements SnapshotProvider {
@@ -65,7 +69,8 @@ final class ChangesTest {
         }
 
         @Override
-        public ChangeSummary summarizeChanges(ClusterName cluster, KeyPattern wanted, Instant from, Instant to) {
+        public ChangeSummary summarizeChanges(
+                ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) {
             return summary;
         }
     }
@@ -78,7 +83,7 @@ final class ChangesTest {
         }
 
         @Override
-        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted) {
+        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds) {
             return new ChangeSummary.OfHistory(summary, 400, 1000);
         }
     }
@@ -87,12 +92,29 @@ final class ChangesTest {
         return (ChangesQuestion) ((ParsedCommand.ClusterQuestion) hear(line)).question();
     }
 
-    private static ChangeSummary.Deletion deletion(long before, long count, Instant at, String prefix) {
+    private static ChangeEntry deletion(long before, long count, Instant at, String prefix) {
+        return entry(before, Map.of(ChangeKind.DELETED, count), at, prefix, ChangeEntry.Undo.READY);
+    }
+
+    private static ChangeEntry entry(
+            long before, Map<ChangeKind, Long> counts, Instant at, String prefix, ChangeEntry.Undo undo) {
+        var count = counts.values().stream().mapToLong(Long::longValue).sum();
         var names = LongStream.range(0, Math.min(3, count))
                 .mapToObj(n -> new KeyPattern(prefix + n, false))
                 .toList();
-        return new ChangeSummary.Deletion(
-                before, count, at, count == 1 ? names.getFirst() : new KeyPattern(prefix, true), names);
+        var keys = count == 1 ? names.getFirst() : new KeyPattern(prefix, true);
+        return new ChangeEntry(
+                new ChangeEntry.Span(before, before + Math.min(count, 9), at, at, count < 9),
+                counts,
+                keys,
+                names,
+                0,
+                undo,
+                false);
+    }
+
+    private static ChangeSummary.Entries entries(List<ChangeEntry> ranked, long count) {
+        return new ChangeSummary.Entries(ranked, count, Optional.empty());
     }
 
     private static ParsedCommand hear(String line) {
@@ -107,14 +129,22 @@ final class ChangesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "changes /a/,from 2026-11-21 02:11:40 UTC",
-        "changes /a/ 30m on prod-eu,01:41:40 UTC to 02:11:40",
+        "changes /a/,in the last day",
+        "changes /a/ 30m on prod-eu,in the last 30 minutes",
         "changes /a/ 02:00 to 02:10,02:00:00 UTC to 02:10:00",
-        "changes last_hour,01:11:40 UTC to 02:11:40",
-        "changes please,01:11:40 UTC to 02:11:40",
-        "changes,from 2026-11-22 01:11:40 UTC to 02:11:40",
-        "changes in the last hour?,01:11:40 UTC to 02:11:40",
-        "changes 30m on prod-eu,01:41:40 UTC to 02:11:40",
+        "changes last_hour,in the last hour",
+        "changes please,in the last hour",
+        "changes,in the last hour",
+        "changes in the last hour?,in the last hour",
+        "changes 30m on prod-eu,in the last 30 minutes",
+        "changes 03:00 CET,02:00:00 UTC to 02:11:40",
+        "changes /a/ 03:00+01:00,02:00:00 UTC to 02:11:40",
+        "changes /a/ 03:00-03:10 CET only deleted,02:00:00 UTC to 02:10:00",
+        "changes /a/ 9pm EST,02:00:00 UTC to 02:11:40",
+        "changes yesterday 14:00 to 14:10,2026-11-21 14:00:00 UTC to 14:10:00",
+        "changes yesterday,2026-11-21 00:00:00 UTC to 2026-11-22 00:00:00",
+        "changes an hour ago,01:11:40 UTC to 02:11:40",
+        "changes /a/ from 30 minutes ago to 10 minutes ago,01:41:40 UTC to 02:01:40",
         "changes since 02:00 UTC,02:00:00 UTC to 02:11:40",
         "changes 02:00 02:10,02:00:00 UTC to 02:10:00",
         "changes 02:00-02:10,02:00:00 UTC to 02:10:00",
@@ -129,13 +159,12 @@ final class ChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"changes 02:00 CET", "changes 3pm", "changes 02:00+01:00", "changes 1234", "changes /a/ 3pm"})
-    void another_zone_is_refused(String line) {
+    @ValueSource(strings = {"changes 02:00 IST", "changes 13pm", "changes 1234", "changes /a/ 2 nights ago"})
+    void a_time_that_may_be_misread_is_refused(String line) {
         assertThat(hear(line))
                 .isInstanceOfSatisfying(
                         ParsedCommand.NotUnderstood.class,
-                        no -> assertThat(no.refusal().text()).contains("only in UTC"));
+                        no -> assertThat(no.refusal().text()).contains("do not understand that time"));
     }
 
     @ParameterizedTest
@@ -194,16 +223,16 @@ final class ChangesTest {
                 deletion(280, 1, at, "/registry/pods/other/job-"),
                 deletion(100, 1, at.minusSeconds(300), "/registry/pods/default/old-"));
 
-        assertThat(answer("changes /registry/", new ChangeSummary(List.of(), List.of(), deletions, 5, true))
+        assertThat(answer("changes /registry/", new ChangeSummary(List.of(), List.of(), entries(deletions, 5), true))
                         .lines()
                         .map(String::strip)
-                        .filter(line -> line.startsWith("restore keys")))
+                        .filter(line -> line.startsWith("revert keys")))
                 .hasSize(6)
-                .startsWith("restore keys /registry/namespaces/default from 285");
+                .startsWith("revert keys /registry/namespaces/default from 285 to 318 only deleted");
     }
 
     @Test
-    void each_deletion_has_its_own_command() {
+    void each_entry_has_its_own_command() {
         var at = Scene.AT.minusSeconds(600);
         var summary = new ChangeSummary(
                 List.of(
@@ -212,17 +241,35 @@ final class ChangesTest {
                 List.of(
                         new ChangeSummary.Slice(at.minusSeconds(300), 500, 790, 400, 1),
                         new ChangeSummary.Slice(at, 791, 1000, 312, 4900)),
-                List.of(
-                        deletion(720, 1, at.minusSeconds(100), "/registry/pods/web/web-"),
-                        deletion(800, 4900, at.plusSeconds(5), "/registry/pods/shop/")),
-                2,
+                entries(
+                        List.of(
+                                deletion(720, 1, at.minusSeconds(100), "/registry/pods/web/web-"),
+                                deletion(800, 4900, at.plusSeconds(5), "/registry/pods/shop/")),
+                        2),
                 true);
-        var seen = Scene.of(3)
-                .snapshot(new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/last.db", 1, "ab".repeat(32), 30))
-                .state();
+        var writes = List.of(
+                entry(
+                        900,
+                        Map.of(ChangeKind.OVERWRITTEN, 1L),
+                        at.plusSeconds(500),
+                        "/app/config/db",
+                        ChangeEntry.Undo.READY),
+                entry(
+                        800,
+                        Map.of(ChangeKind.DELETED, 2L, ChangeKind.CREATED, 1L),
+                        at,
+                        "/app/routes/",
+                        ChangeEntry.Undo.PARTLY_CHANGED),
+                entry(
+                        700,
+                        Map.of(ChangeKind.DELETED, 1L),
+                        at.minusSeconds(60),
+                        "/app/config/pool",
+                        ChangeEntry.Undo.CHANGED),
+                entry(600, Map.of(ChangeKind.CREATED, 2L), at.minusSeconds(9000), "/app/tmp/", ChangeEntry.Undo.DONE));
         var question = toQuestion("changes /registry/pods/");
-        var inHistory = new ChangesReport(question, Scene.NAME, " on prod-eu", new History(summary)).readHistory(seen);
-        var compacted = new ChangesReport(question, Scene.NAME, "", new History(NOTHING)).readHistory(seen);
+        var inHistory = new ChangesReport(question, Scene.NAME, " on prod-eu", new History(summary)).readHistory();
+        var compacted = new ChangesReport(question, Scene.NAME, "", new History(NOTHING)).readHistory();
 
         Golden.matches(
                 "changes",
@@ -230,13 +277,17 @@ final class ChangesTest {
                                 "\n\n",
                                 answer("changes", summary),
                                 answer("changes /registry/pods/", summary),
+                                answer(
+                                        "changes /app/",
+                                        new ChangeSummary(List.of(), List.of(), entries(writes, 4), true)),
                                 answer("changes /registry/pods/", NOTHING),
                                 inHistory.text(),
                                 compacted.text())
                         + "\n");
         assertThat(inHistory.buttons())
                 .containsExactly(
-                        "restore keys /registry/pods/shop/ from 800", "restore keys /registry/pods/web/web-0 from 720");
+                        "revert keys /registry/pods/shop/ from 800 to 809 only deleted",
+                        "revert keys /registry/pods/web/web-0 from 720 to 721");
     }
 
     /// What does not fit would go into a file, which the whole room sees.
@@ -248,13 +299,12 @@ final class ChangesTest {
                 Collections.nCopies(500, new ChangeSummary.Prefix("/long".repeat(50), 9_999_999, 9_999_999, 9_999_999)),
                 Collections.nCopies(
                         12, new ChangeSummary.Slice(Scene.AT, 3_000_000_000L, 3_000_000_001L, 9_999_999, 9_999_999)),
-                Collections.nCopies(10, deletion(3_000_000_000L, 9_999_999, Scene.AT, name)),
-                9_999_999,
+                entries(Collections.nCopies(10, deletion(3_000_000_000L, 9_999_999, Scene.AT, name)), 9_999_999),
                 false);
 
         var report = new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary)).readLog(Scene.AT);
 
-        assertThat(report.text()).hasSizeLessThan(2300).contains("restore keys ", "To see the other");
+        assertThat(report.text()).hasSizeLessThan(2300).contains("revert keys ", "To see the other");
         assertThat(report.rows()).extracting(Report.Row::text).allMatch(text -> text.length() < 650);
     }
 

@@ -61,8 +61,9 @@ public final class ModelData {
         return commit(names, _ -> Optional.of(value));
     }
 
-    ModelData put(Map<String, String> values) {
-        return commit(values.keySet().stream().sorted().toList(), name -> Optional.ofNullable(values.get(name)));
+    /// A key without a value is deleted.
+    ModelData change(Map<String, Optional<String>> values) {
+        return commit(values.keySet().stream().sorted().toList(), name -> values.getOrDefault(name, Optional.empty()));
     }
 
     public ModelData deletePrefix(String prefix) {

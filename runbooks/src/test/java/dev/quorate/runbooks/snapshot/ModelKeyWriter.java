@@ -6,6 +6,7 @@ import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// A connection for the keys and values of one member.
 ///
@@ -26,21 +28,22 @@ record ModelKeyWriter(Supplier<Optional<ModelKeySpace>> member, Predicate<UnaryO
     private static final int MAX_REQUEST_BYTES = 1536 << 10;
 
     @Override
-    public Result putIfAbsent(List<KeyValueFields> keys) {
-        var values = new TreeMap<String, String>();
-        keys.forEach(key -> values.put(key.name(), ModelData.valueOf(key)));
-        return commitIf(List.copyOf(values.keySet()), List::isEmpty, data -> data.put(values));
-    }
-
-    @Override
-    public Result deleteIfUnchanged(List<String> keys, long modRevision) {
+    public Result commit(List<Write> writes) {
+        var values = new TreeMap<String, Optional<String>>();
+        writes.forEach(write -> values.put(
+                write.key(),
+                write.value()
+                        .map(value ->
+                                StandardCharsets.UTF_8.decode(value.duplicate()).toString())));
+        var expected = writes.stream()
+                .filter(write -> write.modRevision() != ABSENT)
+                .collect(Collectors.toMap(Write::key, Write::modRevision));
         return commitIf(
-                keys,
+                writes.stream().map(Write::key).toList(),
                 present -> present.stream()
-                                .filter(key -> key.modRevision() == modRevision)
-                                .count()
-                        == keys.size(),
-                data -> data.delete(keys));
+                        .collect(Collectors.toMap(KeyValueFields::name, KeyValueFields::modRevision))
+                        .equals(expected),
+                data -> data.change(values));
     }
 
     private Result commitIf(

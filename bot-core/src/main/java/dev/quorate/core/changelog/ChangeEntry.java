@@ -1,0 +1,67 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.keys.RevertRequest;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Changes of keys without a lease that a person would see as one, and that one `revert keys` undoes.
+///
+/// - `keys`: the narrowest pattern that has them all
+/// - `names`: the first few of them
+/// - `previous`: the latest revision at which any of them had changed before
+/// - `isBusy`: it only overwrites keys that are overwritten all the time
+public record ChangeEntry(
+        Span span,
+        Map<ChangeKind, Long> counts,
+        KeyPattern keys,
+        List<KeyPattern> names,
+        long previous,
+        Undo undo,
+        boolean isBusy) {
+
+    public static final Comparator<ChangeEntry> NEWEST_FIRST = Comparator.comparing((ChangeEntry one) -> one.span.at())
+            .thenComparingLong(one -> one.span.before())
+            .reversed();
+
+    /// The changes lead from the revision `before` to `last`. `isAlone` is true if no other revision lies among them.
+    public record Span(long before, long last, Instant at, Instant end, boolean isAlone) {}
+
+    /// What an undo would do now. Of an entry's keys, the one that comes first here decides.
+    public enum Undo {
+        READY,
+        /// It leaves some keys alone, because they have changed again.
+        PARTLY_CHANGED,
+        /// It does something only if it includes the keys that have changed again.
+        CHANGED,
+        TOO_LARGE,
+        /// The namespace or the CRD is not gone yet.
+        TERMINATING,
+        /// The keys are created objects of Kubernetes.
+        FOR_KUBECTL,
+        /// Their deletion began before the changes that were read.
+        TOO_OLD,
+        /// The keys have a lease now, or are terminating.
+        BLOCKED,
+        /// The keys are as they were before.
+        DONE;
+
+        public boolean hasCommand() {
+            return compareTo(CHANGED) <= 0;
+        }
+    }
+
+    public long count() {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /// Returns the undo, given the words for the states before and after it.
+    public RevertRequest toRequest(KeyPattern pattern, String from, Optional<String> to) {
+        return new RevertRequest(
+                pattern, from, to, span.isAlone() ? ChangeKind.ALL : counts.keySet(), undo == Undo.CHANGED);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.changelog.ChangeEntry;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.database.CrdKeys;
+import dev.quorate.core.keys.KeySelection;
+import java.util.ArrayList;
+import java.util.TreeMap;
+
+/// The words for one entry of `changes`.
+record ChangeEntryText(ChangeEntry entry) {
+
+    private static final int MAX_NAME_LENGTH = 70;
+
+    /// Further names are left out once the names take this much room.
+    private static final int NAMES_LENGTH = 60;
+
+    /// Returns what has happened, and why its undo may do less than people expect.
+    String describe() {
+        return describeKeys() + "."
+                + (entry.isBusy() ? " It changes all the time, so I leave out its earlier writes." : "")
+                + switch (entry.undo()) {
+                    case READY -> "";
+                    case PARTLY_CHANGED -> " Some have changed again since, and stay as they are.";
+                    case CHANGED ->
+                        Amounts.plural(entry.count(), " It has", " They have")
+                                + " changed again since, and this command overrides that too.";
+                    case TOO_LARGE -> " That is too much for one plan, so ask for a longer prefix.";
+                    case TERMINATING ->
+                        " It is still terminating. Ask again when it is gone; revision "
+                                + entry.span().before() + " has it whole.";
+                    case FOR_KUBECTL -> " Delete such objects with kubectl, which runs their finalizers.";
+                    case TOO_OLD -> " The deletion began before the changes that I have read.";
+                    case BLOCKED -> " I leave keys alone that have a lease now, or are terminating.";
+                    case DONE -> " That is already undone.";
+                };
+    }
+
+    private String describeKeys() {
+        var container = KeySelection.ofUsualContainer(entry.keys());
+        if (container.isPresent() && entry.count() > 1) {
+            var key = entry.keys().key();
+            var name = shorten(new KeyPattern(key.substring(key.lastIndexOf('/') + 1), false), MAX_NAME_LENGTH);
+            return describeCounts()
+                    + (CrdKeys.findObjectPrefix(key).isPresent() ? " with the CRD " : " with the namespace ")
+                    + name;
+        }
+
+        var names = new ArrayList<String>();
+        for (var name : entry.names()) {
+            if (String.join("", names).length() < NAMES_LENGTH) {
+                names.add(shorten(name, MAX_NAME_LENGTH).toString());
+            }
+        }
+        return entry.count() == 1
+                ? names.getFirst() + " was " + ChangeKind.toWord(entry.counts().keySet())
+                : describeCounts() + (entry.count() > names.size() ? ", such as " : ": ") + String.join(", ", names);
+    }
+
+    /// Returns a text such as `3 keys deleted and 1 created`.
+    String describeCounts() {
+        var parts = new ArrayList<String>();
+        new TreeMap<>(entry.counts())
+                .forEach((kind, count) ->
+                        parts.add((parts.isEmpty() ? Amounts.count(count, "key") : count) + " " + kind.word()));
+        return Amounts.list(parts);
+    }
+
+    /// Returns the pattern, or the longest prefix of it whose word is short enough.
+    static KeyPattern shorten(KeyPattern keys, int maxLength) {
+        var shorter = keys;
+        while (shorter.word().length() > maxLength) {
+            var length = Math.min(shorter.key().length(), maxLength) - 1;
+            shorter = new KeyPattern(shorter.key().substring(0, length), true);
+        }
+        return shorter;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyValueWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Copies the values of a plan into its file, and counts those that no plan may write or replace.
+final class KeyCopier {
+
+    /// One probe of this size settles nearly every key in a cluster with etcd's default limit.
+    private static final int USUAL_REQUEST_BYTES = 1 << 20;
+
+    private final KeyValueReader etcd;
+    private final KeyFileWriter file;
+    private final KubernetesInspector objects;
+    private final SortedSet<String> firstNames = new TreeSet<>();
+
+    private int keys;
+    private int largestAccepted;
+    private int smallestRefused = Integer.MAX_VALUE;
+    private long leased;
+    private long terminating;
+    private long tooLarge;
+
+    KeyCopier(KeySelection selection, KeyValueReader etcd, KeyFileWriter file) {
+        this.etcd = etcd;
+        this.file = file;
+        objects = new KubernetesInspector(selection, etcd);
+    }
+
+    /// Returns whether this value could be written, and counts it if not.
+    boolean accepts(KeyValueFields stored) throws IOException {
+        if (stored.lease() != 0) {
+            leased++;
+        } else if (new KubernetesValue(stored.value()).isTerminating()) {
+            terminating++;
+        } else if (!fitsRequest(
+                new KeyValueWriter.Write(stored.name(), 0, Optional.of(stored.value())).requestBytes())) {
+            tooLarge++;
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    private boolean fitsRequest(int bytes) throws IOException {
+        for (var size : List.of(Math.max(bytes, USUAL_REQUEST_BYTES), bytes)) {
+            if (bytes > largestAccepted && size < smallestRefused) {
+                if (etcd.acceptsRequest(size)) {
+                    largestAccepted = size;
+                } else {
+                    smallestRefused = size;
+                }
+            }
+        }
+        return bytes <= largestAccepted;
+    }
+
+    /// Adds a key that is absent now.
+    void addAbsent(KeyValueFields stored) throws IOException {
+        countKey(stored);
+        addReplacement(stored);
+    }
+
+    /// Adds the present value of a key. The plan deletes that key, unless it gets a replacement.
+    void addReplaced(KeyValueFields present) throws IOException {
+        countKey(present);
+        file.addReplaced(present);
+    }
+
+    void addReplacement(KeyValueFields stored) throws IOException {
+        file.addWritten(stored);
+        objects.note(stored);
+    }
+
+    private void countKey(KeyValueFields stored) throws KeysUnavailable {
+        if (++keys > DeletedKeys.MAX_KEYS) {
+            throw new KeysUnavailable(
+                    "More than " + DeletedKeys.MAX_KEYS + " keys would change, which is my limit for one plan.",
+                    KeyStager.NARROW_REQUEST);
+        }
+        if (firstNames.size() < KeyStager.MAX_NAMES_SHOWN) {
+            firstNames.add(stored.name());
+        }
+    }
+
+    /// `existing` is the number of keys that the caller has left alone, because they need no write.
+    KeyStager.Staged finish(KeyPattern pattern, PastKeys past, long existing, Optional<DeletedKeys.Reverted> reverted)
+            throws IOException {
+        var warnings = Stream.concat(past.warnings().stream(), objects.readWarnings().stream())
+                .toList();
+        var kubernetes = objects.readFacts();
+        var found = new DeletedKeys(
+                pattern,
+                past.revision(),
+                past.origin(),
+                past.source() instanceof HistoryKeySource,
+                warnings,
+                file.commit(keys),
+                new DeletedKeys.LeftOut(existing, leased, terminating, tooLarge),
+                kubernetes,
+                past.at(),
+                reverted);
+        return new KeyStager.Staged(found, List.copyOf(firstNames));
+    }
+}

@@ -1,0 +1,195 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.KubernetesKeys;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.port.KeyRange;
+import dev.quorate.core.port.KeyValueReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds out what Kubernetes will make of the objects that a plan writes past its API server.
+final class KubernetesInspector {
+
+    /// Each object takes a transaction. This is less than the rate in docs/measurements.md, to allow for a slower disk.
+    private static final int OBJECTS_PER_SECOND = 100;
+
+    /// So many live objects are searched for one encryption key.
+    private static final int MAX_OBJECTS_READ = 5000;
+
+    private static final String CLAIMS = "/persistentvolumeclaims/";
+    private static final String VOLUMES = "/persistentvolumes/";
+    private static final String SERVICES = "/services/specs/";
+
+    /// The objects of one kind that one key has encrypted.
+    private record Encryption(String folder, String header) {}
+
+    /// Ends a scan of etcd early.
+    private static final class SearchEnded extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private final KeySelection selection;
+    private final KeyValueReader etcd;
+
+    /// How many objects go into each namespace or belong to the selected definition.
+    private final Map<String, Long> objectsByContainer = new HashMap<>();
+
+    /// The namespaces, definitions, volumes and Services that are written.
+    private final Set<String> written = new HashSet<>();
+
+    private final Map<Encryption, Long> encrypted = new HashMap<>();
+    private final Set<String> claimedVolumes = new HashSet<>();
+    private final Set<String> serviceFolders = new HashSet<>();
+    private final Set<String> addresses = new HashSet<>();
+    private long objects;
+    private long owned;
+    private long volumes;
+
+    KubernetesInspector(KeySelection selection, KeyValueReader etcd) {
+        this.selection = selection;
+        this.etcd = etcd;
+    }
+
+    void note(KeyValueFields stored) {
+        var key = stored.name();
+        var value = new KubernetesValue(stored.value());
+        if (!value.isObject()) {
+            return;
+        }
+        objects++;
+        owned += value.hasOwner() ? 1 : 0;
+        value.findEncryptionHeader()
+                .ifPresent(header -> encrypted.merge(new Encryption(findFolder(key), header), 1L, Long::sum));
+
+        var container = selection.containerKey().or(() -> KubernetesKeys.findNamespaceKey(key));
+        if (container.equals(Optional.of(key))) {
+            written.add(key);
+        } else {
+            container.ifPresent(name -> objectsByContainer.merge(name, 1L, Long::sum));
+        }
+
+        var folder = findFolder(key);
+        if (folder.endsWith(VOLUMES)) {
+            written.add(key);
+            volumes++;
+        } else if (folder.endsWith(CLAIMS)) {
+            value.findClaimedVolume().ifPresent(name -> claimedVolumes.add(folder.replace(CLAIMS, VOLUMES) + name));
+        } else if (folder.endsWith(SERVICES)) {
+            written.add(key);
+            serviceFolders.add(folder);
+            addresses.addAll(value.listServiceAddresses());
+        }
+    }
+
+    /// Returns the prefix of all objects of this kind.
+    private static String findFolder(String key) {
+        var folder = key.substring(0, key.lastIndexOf('/') + 1);
+        var isNamespaced = KubernetesKeys.findAnyNamespaceKey(key)
+                        .filter(name -> !name.equals(key))
+                        .isPresent()
+                || Stream.of(CLAIMS, SERVICES, "/secrets/")
+                        .anyMatch(kind -> folder.contains(kind) && !folder.endsWith(kind));
+        return isNamespaced ? folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1) : folder;
+    }
+
+    Optional<DeletedKeys.Kubernetes> readFacts() throws IOException {
+        var homeless = 0L;
+        for (var container : objectsByContainer.entrySet()) {
+            homeless += willExist(container.getKey()) ? 0 : container.getValue();
+        }
+        return objects == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new DeletedKeys.Kubernetes(selection.containerKey().isPresent(), homeless, owned));
+    }
+
+    private boolean willExist(String key) throws IOException {
+        return written.contains(key)
+                || etcd.read(key, KeyValueReader.NOW)
+                        .filter(found -> !new KubernetesValue(found.value()).isTerminating())
+                        .isPresent();
+    }
+
+    List<String> readWarnings() throws IOException {
+        var warnings = new ArrayList<String>();
+        var unreadable = 0L;
+        for (var one : encrypted.entrySet()) {
+            unreadable += isInUse(one.getKey()) ? 0 : one.getValue();
+        }
+        if (unreadable > 0) {
+            warnings.add("WARNING: " + Amounts.count(unreadable, "object is", "objects are")
+                    + " encrypted with a key that I found on no live object of that kind. Check that the API server"
+                    + " still has the old key. Without it, every list of that kind fails, in all namespaces, until you"
+                    + " delete the restored keys with etcdctl.");
+        }
+
+        var taken = countTakenAddresses();
+        if (taken > 0) {
+            warnings.add("WARNING: " + Amounts.count(taken, "other Service now has", "other Services now have")
+                    + " a cluster IP or a node port that comes back. Afterwards, recreate each Service with an"
+                    + " `AlreadyAllocated` event.");
+        }
+
+        var lost = 0L;
+        for (var volume : claimedVolumes) {
+            lost += willExist(volume) ? 0 : 1;
+        }
+        if (lost > 0) {
+            warnings.add("WARNING: The volume of " + Amounts.count(lost, "claim") + " is gone. Such a claim becomes"
+                    + " `Lost`, and its pods stay pending until you delete it and create a new one.");
+        }
+        if (volumes > 0) {
+            warnings.add("WARNING: The contents of a deleted volume do not come back.");
+        }
+
+        var time = Duration.ofSeconds(objects / OBJECTS_PER_SECOND);
+        if (time.toSeconds() >= 10) {
+            warnings.add("The run takes about " + Amounts.roughly(time)
+                    + ", because each object gets its own revision, as Kubernetes' watchers need.");
+        }
+        return warnings;
+    }
+
+    private boolean isInUse(Encryption encryption) throws IOException {
+        var headers = new ArrayList<Optional<String>>();
+        var wanted = Optional.of(encryption.header());
+        try {
+            etcd.scan(KeyRange.of(new KeyPattern(encryption.folder(), true)), KeyValueReader.NOW, true, stored -> {
+                headers.add(new KubernetesValue(stored.value()).findEncryptionHeader());
+                if (headers.getLast().equals(wanted) || headers.size() == MAX_OBJECTS_READ) {
+                    throw new SearchEnded();
+                }
+            });
+        } catch (SearchEnded _) {
+            return headers.getLast().equals(wanted);
+        }
+        return false;
+    }
+
+    private int countTakenAddresses() throws IOException {
+        var others = new HashSet<String>();
+        for (var folder : serviceFolders) {
+            etcd.scan(KeyRange.of(new KeyPattern(folder, true)), KeyValueReader.NOW, true, stored -> {
+                if (!written.contains(stored.name())
+                        && !Collections.disjoint(
+                                addresses, new KubernetesValue(stored.value()).listServiceAddresses())) {
+                    others.add(stored.name());
+                }
+            });
+        }
+        return others.size();
+    }
+}
