@@ -1,9 +1,9 @@
 package dev.quorate.core.cluster;
-import java.time.Instant;
-import java.util.stream.Stream;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What `restore keys` would bring back: the keys that existed at a revision, and are absent now. For `revert keys`, it
 /// also has those that were overwritten or created since. It has no value, and no name but the one that was typed.
@@ -22,7 +22,9 @@ public record DeletedKeys(
         List<String> warnings,
         Copy copy,
         LeftOut leftOut,
-        Optional<Kubernetes> kubernetes, Optional<Instant> at, Optional<Reverted> reverted) {
+        Optional<Kubernetes> kubernetes,
+        Optional<Instant> at,
+        Optional<Reverted> reverted) {
 
     /// The most that one plan brings back.
     public static final int MAX_KEYS = 200_000;
@@ -32,21 +34,41 @@ public record DeletedKeys(
     }
 
     /// For `restore keys`, from a revision whose time is unknown.
-    public DeletedKeys(KeyPattern pattern, long revision, String origin, boolean isOnlyInHistory, List<String> warnings, Copy copy, LeftOut leftOut, Optional<Kubernetes> kubernetes) {
-        this(pattern, revision, origin, isOnlyInHistory, warnings, copy, leftOut, kubernetes, Optional.empty(), Optional.empty());
+    public DeletedKeys(
+            KeyPattern pattern,
+            long revision,
+            String origin,
+            boolean isOnlyInHistory,
+            List<String> warnings,
+            Copy copy,
+            LeftOut leftOut,
+            Optional<Kubernetes> kubernetes) {
+        this(
+                pattern,
+                revision,
+                origin,
+                isOnlyInHistory,
+                warnings,
+                copy,
+                leftOut,
+                kubernetes,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public DeletedKeys withWarning(String warning) {
         var all = Stream.concat(Stream.of(warning), warnings.stream()).toList();
-        return new DeletedKeys(pattern, revision, origin, isOnlyInHistory, all, copy, leftOut, kubernetes, at, reverted);
+        return new DeletedKeys(
+                pattern, revision, origin, isOnlyInHistory, all, copy, leftOut, kubernetes, at, reverted);
     }
 
-    /// What it takes to undo the changes up to the revision `last`. The first three counts are the keys that the plan
-    /// creates, overwrites and deletes.
+    /// What it takes to undo the changes up to the revision `last`. The first three counts are the keys
+    /// that the plan creates, overwrites and deletes.
     ///
-    /// - `changedAgain`: the keys that have changed after `last`. They are among those three only if that was asked for
-    /// - `createdObjects`: the objects of Kubernetes that were created, and that the plan leaves to kubectl
-    public record Reverted(long last, long returning, long overwritten, long deleted, long changedAgain, long createdObjects) {}
+    /// - `changedAgain`: the keys that have changed after `last`. The plan has them only if that was asked for
+    /// - `createdObjects`: the created objects of Kubernetes, which the plan leaves to kubectl
+    public record Reverted(
+            long last, long returning, long overwritten, long deleted, long changedAgain, long createdObjects) {}
 
     /// The file on the bot's disk that has the keys and their values. `bytes` is the size of those that are written.
     public record Copy(String path, String sha256, int keys, long bytes) {}

@@ -1,13 +1,7 @@
 package dev.quorate.core.cluster;
 
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A moment in a cluster's history, as people name it.
 public sealed interface RestorePoint {
@@ -17,9 +11,9 @@ public sealed interface RestorePoint {
     /// The data with every change that the bot had received by then.
     record AtTime(Instant time) implements RestorePoint {}
 
-    /// Reads `1234`, `03:02`, `03:02:11.5`, `2026-12-30T03:02:11Z`, `yesterday-14:00`, `15:25CET`, `3pm+0200` or
-    /// `30m-ago`. A time without a zone is in UTC. One without a day is the nearest to `now`, so a local time that is
-    /// ahead of UTC lies in the future, and not a day back.
+    /// Reads `1234`, `03:02`, `03:02:11.5`, `2026-12-30T03:02:11Z`, `yesterday-14:00`, `15:25CET`,
+    /// `3pm+0200` or `30m-ago`. A time without a zone is in UTC. One without a day is the nearest to `now`,
+    /// so a local time that is ahead of UTC lies in the future, and not a day back.
     static Optional<RestorePoint> parse(String word, Instant now) {
         if (word.matches("\\d{1,18}")) {
             return Optional.of(new AtRevision(Long.parseLong(word)));
