@@ -6,6 +6,7 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.contract.S3Server;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,7 +116,11 @@ final class RestoreFromS3Test {
         // Reading the log seals its open file.
         var _ = bot.scheduler()
                 .summarizeChanges(
-                        LoggingBot.PROD, KeyPattern.ALL, bot.clock.now().minusSeconds(3600), bot.clock.now());
+                        LoggingBot.PROD,
+                        KeyPattern.ALL,
+                        Set.of(ChangeKind.DELETED),
+                        bot.clock.now().minusSeconds(3600),
+                        bot.clock.now());
         bot.awaitCopies();
         return client.revision();
     }
