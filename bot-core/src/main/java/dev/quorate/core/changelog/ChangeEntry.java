@@ -59,9 +59,10 @@ public record ChangeEntry(
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /// Returns the undo, given the words for the states before and after it.
+    /// Returns the undo, given the words for the states before and after it. Only revisions can be so exact that the
+    /// kinds need not be named.
     public RevertRequest toRequest(KeyPattern pattern, String from, Optional<String> to) {
-        return new RevertRequest(
-                pattern, from, to, span.isAlone() ? ChangeKind.ALL : counts.keySet(), undo == Undo.CHANGED);
+        var isExact = span.isAlone() && from.equals(Long.toString(span.before()));
+        return new RevertRequest(pattern, from, to, isExact ? ChangeKind.ALL : counts.keySet(), undo == Undo.CHANGED);
     }
 }

@@ -288,6 +288,7 @@ final class ChangeFinder {
     }
 
     private void end(Topic topic, ChangeGroup group) {
+        group.releaseKeys();
         if (group.isWanted() && !group.end().isBefore(from)) {
             ranking.add(group, topic.isBusy());
         }

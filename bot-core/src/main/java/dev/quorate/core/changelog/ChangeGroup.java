@@ -146,6 +146,11 @@ final class ChangeGroup {
         part.followed.forEach(change -> change.key().group = Optional.of(this));
     }
 
+    /// Lets its keys forget this group, so that they do not keep it in memory.
+    void releaseKeys() {
+        followed.forEach(change -> change.key().group = change.key().group.filter(other -> !other.equals(this)));
+    }
+
     /// Nothing joins this group any more.
     void close() {
         isClosed = true;

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /// What `restore keys` would bring back: the keys that existed at a revision, and are absent now. For `revert keys`, it
 /// also has those that were overwritten or created since. It has no value, and no name but the one that was typed.
 ///
+/// - `revision`: 0 for the undo of a run, whose keys are of no one revision
 /// - `origin`: where they were read, such as `my change log`
 /// - `isOnlyInHistory`: the next compaction may destroy them
 /// - `warnings`: remarks for the card on how that may differ from what was asked for

@@ -18,7 +18,7 @@ final class RevertParser {
 
     private static final Pattern INCLUDING =
             Pattern.compile("(?i) (?:including changed(?: keys)?|(?:--)?force)(?!\\S)");
-    private static final Pattern PLAN = Pattern.compile("(?i)(?:from|of) (?:plan|run)[ _-](\\p{XDigit}{6,64})");
+    private static final Pattern PLAN = Pattern.compile("(?i)(?:from|of) (?:plan|run)[ _-](\\p{XDigit}{4,64})");
 
     private static final List<Pattern> MOMENTS = Stream.of(
                     "(?:from|since|between) (?<from>\\S+)(?: (?:to|until|and) (?<to>\\S+))?",

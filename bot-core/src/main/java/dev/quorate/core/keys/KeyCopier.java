@@ -68,7 +68,8 @@ final class KeyCopier {
     /// Adds a key that is absent now.
     void addAbsent(KeyValueFields stored) throws IOException {
         countKey(stored);
-        addReplacement(stored);
+        file.addWritten(stored);
+        objects.note(stored, true);
     }
 
     /// Adds the present value of a key. The plan deletes that key, unless it gets a replacement.
@@ -79,7 +80,7 @@ final class KeyCopier {
 
     void addReplacement(KeyValueFields stored) throws IOException {
         file.addWritten(stored);
-        objects.note(stored);
+        objects.note(stored, false);
     }
 
     private void countKey(KeyValueFields stored) throws KeysUnavailable {

@@ -63,14 +63,15 @@ final class KubernetesInspector {
         this.etcd = etcd;
     }
 
-    void note(KeyValueFields stored) {
+    /// `isAbsent` is false for an object that only gets another value.
+    void note(KeyValueFields stored, boolean isAbsent) {
         var key = stored.name();
         var value = new KubernetesValue(stored.value());
         if (!value.isObject()) {
             return;
         }
         objects++;
-        owned += value.hasOwner() ? 1 : 0;
+        owned += isAbsent && value.hasOwner() ? 1 : 0;
         value.findEncryptionHeader()
                 .ifPresent(header -> encrypted.merge(new Encryption(findFolder(key), header), 1L, Long::sum));
 
@@ -84,7 +85,7 @@ final class KubernetesInspector {
         var folder = findFolder(key);
         if (folder.endsWith(VOLUMES)) {
             written.add(key);
-            volumes++;
+            volumes += isAbsent ? 1 : 0;
         } else if (folder.endsWith(CLAIMS)) {
             value.findClaimedVolume().ifPresent(name -> claimedVolumes.add(folder.replace(CLAIMS, VOLUMES) + name));
         } else if (folder.endsWith(SERVICES)) {
