@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.runbooks.keys.RestoreKeys;
+import dev.quorate.runbooks.keys.RevertKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,29 @@ public final class RestoredKeys {
         return new RestoreKeys()
                 .plan(
                         new Ask("restore-keys", Scene.NAME, slots, Optional.of("it was the wrong cluster"), "alice"),
+                        seen.with(seen.exam().withDeletedKeys(keys)));
+    }
+
+    /// Returns the plan that undoes some changes of a prefix.
+    public static Planned planRevert(Scene scene, DeletedKeys.Reverted reverted) {
+        var count = (int) (reverted.returning() + reverted.overwritten() + reverted.deleted());
+        var keys = new DeletedKeys(
+                new KeyPattern("/app/", true),
+                31,
+                "my change log",
+                false,
+                List.of(),
+                new DeletedKeys.Copy("prod-eu/keys/1.keys", "5e".repeat(32), count, 1000),
+                new DeletedKeys.LeftOut(0, 0, 0, 0),
+                Optional.empty(),
+                Optional.of(Scene.AT.minusSeconds(1800)),
+                Optional.of(reverted));
+        var slots = Map.<String, Ask.Argument>of(
+                "PREFIX", new Ask.ForName("/app/"), "WHEN", new Ask.ForName("31"), "END", new Ask.ForName("40"));
+        var seen = scene.state();
+        return new RevertKeys()
+                .plan(
+                        new Ask("revert-keys", Scene.NAME, slots, Optional.of("a script ran twice"), "alice"),
                         seen.with(seen.exam().withDeletedKeys(keys)));
     }
 }

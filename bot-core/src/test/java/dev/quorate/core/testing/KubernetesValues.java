@@ -24,4 +24,15 @@ public final class KubernetesValues {
         ProtobufFields.writeBytes(envelope, 2, object.toByteArray());
         return "k8s\0" + envelope.toString(StandardCharsets.ISO_8859_1);
     }
+
+    /// Returns a Service with this cluster IP, or a claim of this volume: both are the third field of the `spec`.
+    public static String withSpec(String thirdField) {
+        var spec = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(spec, 3, thirdField.getBytes(StandardCharsets.ISO_8859_1));
+        var object = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(object, 2, spec.toByteArray());
+        var envelope = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(envelope, 2, object.toByteArray());
+        return "k8s\0" + envelope.toString(StandardCharsets.ISO_8859_1);
+    }
 }

@@ -232,4 +232,31 @@ final class RevertKeysTest extends ServedKeysFixture {
                 .contains("with kubectl")
                 .doesNotContain("approve ");
     }
+
+    @Test
+    void the_card_warns_of_a_retired_key_a_taken_address_and_a_lost_volume_only_where_they_apply() throws Exception {
+        startEtcd();
+        var object = KubernetesValues.protobuf("x", false);
+        List.of("/registry/namespaces/shop", "/registry/persistentvolumes/pv1").forEach(key -> client.put(key, object));
+        client.put("/registry/secrets/shop/db", "k8s:enc:aescbc:v1:key1:one");
+        client.put("/registry/secrets/web/db", "k8s:enc:aescbc:v1:key1:two");
+        client.put("/registry/services/specs/shop/db", KubernetesValues.withSpec("10.96.0.7"));
+        client.put("/registry/services/specs/shop/headless", KubernetesValues.withSpec("None"));
+        client.put("/registry/services/specs/web/headless", KubernetesValues.withSpec("None"));
+        client.put("/registry/persistentvolumeclaims/shop/db", KubernetesValues.withSpec("pv1"));
+        var request = "preview restore keys /registry/namespaces/shop from " + client.revision();
+        List.of("secrets", "services/specs", "persistentvolumeclaims")
+                .forEach(kind -> delete("/registry/" + kind + "/shop/"));
+        startBot("");
+        assertThat(say("alice", request))
+                .contains("4 keys come back")
+                .doesNotContain("encrypted", "cluster IP", "`Lost`");
+
+        client.put("/registry/secrets/web/db", "k8s:enc:aescbc:v1:key2:two");
+        client.put("/registry/services/specs/web/db", KubernetesValues.withSpec("10.96.0.7"));
+        delete("/registry/persistentvolumes/");
+        assertThat(say("alice", request))
+                .contains(
+                        "1 object is encrypted with a key", "1 other Service now has", "The volume of 1 claim is gone");
+    }
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.keys.KeyFolder;
+import dev.quorate.core.keys.RevertRequest;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -21,15 +24,20 @@ import dev.quorate.runbooks.stage.TestBot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// What `restore keys` decides without a real etcd.
+/// What `restore keys` and `revert keys` decide without a real etcd.
 final class KeyRequestsTest {
     private static final DeletedKeys.Kubernetes NAMESPACE = new DeletedKeys.Kubernetes(true, 0, 0);
 
@@ -48,6 +56,70 @@ final class KeyRequestsTest {
                         ParsedCommand.PlanRequest.class,
                         request -> assertThat(request.slots())
                                 .isEqualTo(Map.of("PREFIX", new Ask.ForName(keys), "WHEN", new Ask.ForName(when))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        revert keys /a/ from 5 to 7                                  | /a/ from 5 to 7
+        Revert Key "a b" from rev 7 to rev 5 on prod because of it   | a\\x20b from 5 to 7
+        revert keys /a/ to 5                                         | /a/ from 5
+        revert keys /a/ from 5 only created, deleted --force         | /a/ from 5 only deleted,created including changed
+        preview revert keys /a/ since 30 minutes ago                 | /a/ from 2026-11-22T01:41:40Z
+        revert keys /a/ from yesterday 14:00 to 14:10 CET            | /a/ from 2026-11-21T13:00:00Z to 2026-11-21T13:10:00Z
+        revert keys /a/ from a_1.db to a_2.db including changed      | /a/ from a_1.db to a_2.db including changed
+        revert keys of plan 7F3A                                     | * from plan-7f3a
+        """)
+    void a_revert_is_read_as_it_was_meant(String line, String meant) {
+        var parsed = (ParsedCommand.PlanRequest) new Grammar(Runbooks.all()).parse(line);
+        var ask = new Ask(parsed.runbook(), Scene.NAME, parsed.slots(), Optional.empty(), "alice");
+
+        assertThat(RevertRequest.of(ask).inOrder(Scene.AT).command().typed()).isEqualTo("revert keys " + meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "from 30 minutes",
+                "from 5 to",
+                "from 5 only new",
+                "from 14:00 IST",
+                "from 5 6",
+                "to 2 nights ago"
+            })
+    void a_revert_with_a_word_too_many_is_refused_without_a_guess(String rest) {
+        var grammar = new Grammar(Runbooks.all());
+        var line = "revert keys /a/ " + rest;
+        var heard = new FreeTextParser(grammar, new KnownNames(List.of(Scene.NAME), List.of(), () -> false))
+                .interpret(FreeTextParser.parseCommand(grammar, line), line);
+
+        assertThat(heard)
+                .isInstanceOfSatisfying(
+                        ParsedCommand.NotUnderstood.class,
+                        no -> assertThat(no.refusal().code()).isEqualTo(RefusalCode.INVALID_ARGUMENT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,0,0,CHANGING", "2,1,0,DESTRUCTIVE", "2,0,1,DESTRUCTIVE"})
+    void a_revert_is_destructive_if_it_overwrites_or_deletes(
+            long returning, long overwritten, long deleted, Risk risk) {
+        var reverted = new DeletedKeys.Reverted(40, returning, overwritten, deleted, 0, 0);
+
+        assertThat(((Plan) RestoredKeys.planRevert(Scene.of(3), reverted)).risk())
+                .isEqualTo(risk);
+    }
+
+    @Test
+    void the_values_that_a_run_has_replaced_stay_for_a_day_after_its_last_write(@TempDir Path folder)
+            throws IOException {
+        Files.setLastModifiedTime(Files.createFile(folder.resolve("ran.keys")), FileTime.from(Instant.EPOCH));
+        Files.createFile(folder.resolve("ran.keys.undo"));
+        var journal = Files.writeString(folder.resolve("ran.keys.journal"), "sent 5 0\nwritten 6\n");
+        var written = Files.getLastModifiedTime(journal).toInstant();
+
+        new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofHours(23)));
+        assertThat(folder.toFile().list()).hasSize(3);
+        new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofHours(25)));
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Test
