@@ -58,7 +58,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
             return hasChangeLog
                             && wiring.etcdPrograms().folders().stream()
                                     .noneMatch(folder -> Files.isExecutable(folder.resolve("etcd")))
-                    ? Optional.of(failReplay("I find no etcd on this machine"))
+                    ? Optional.of(warnOfReplay("I find no etcd on this machine"))
                     : Optional.empty();
         }
         if (!version.get().has(Capability.SNAPSHOTS)) {
@@ -70,16 +70,17 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 .map(toolset -> CheckLine.ok(
                         withPrefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
                 .orElseGet(() -> hasChangeLog
-                        ? failReplay(EtcdPrograms.describeMissing(version.get()))
+                        ? warnOfReplay(EtcdPrograms.describeMissing(version.get()))
                         : CheckLine.warn(
                                 withPrefix(EtcdPrograms.describeMissing(version.get())
                                         + ", so I only verify the snapshot files, and do not restore them"),
                                 "unpack that release of etcd into a folder, and name it in `drill-with`")));
     }
 
-    private CheckLine failReplay(String why) {
-        return CheckLine.fail(
-                withPrefix(why + ", so I cannot restore from the change log"),
+    /// Only a warning, because `revert keys` and `restore keys` read the log without etcd's programs.
+    private CheckLine warnOfReplay(String why) {
+        return CheckLine.warn(
+                withPrefix(why + ", so I can restore keys from the change log, but not the whole cluster"),
                 "unpack the release of etcd that the cluster runs into a folder, and name it in `drill-with`");
     }
 

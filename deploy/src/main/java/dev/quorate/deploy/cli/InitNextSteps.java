@@ -1,8 +1,10 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.setup.SetupWizard;
 import java.io.IOException;
@@ -26,6 +28,7 @@ record InitNextSteps(Path config) {
         lines.add("  - serves its web page at http://127.0.0.1:" + result.pagePort()
                 + " (say `page` in the chat to get a sign-in link)");
         lines.addAll(result.role().map(InitNextSteps::describeRole).orElseGet(() -> List.of(describeRepairs(result))));
+        result.snapshotFolder().ifPresent(folder -> lines.addAll(describeChangeLog(folder)));
         result.access().ifPresent(access -> lines.addAll(describeAccess(access)));
         lines.addAll(describeStart(result));
         result.sharedSocket()
@@ -52,6 +55,18 @@ record InitNextSteps(Path config) {
                 when + " the cluster's health, also without a running bot.",
                 "next: " + Usage.commandLineFor("health", config)));
         return lines;
+    }
+
+    private List<String> describeChangeLog(Path folder) {
+        return List.of(
+                "",
+                "The change log is on, so that you can undo a wrong write or a deletion.",
+                "It stores every key and value that is written to etcd, including secrets, under " + folder + ".",
+                "Quorate encrypts neither the log nor the snapshots on this disk.",
+                "The log reaches back about 2 days, to the oldest snapshot, and never more than "
+                        + ChangeLogCatalog.MAX_AGE.toDays() + " days.",
+                "It takes at most " + Amounts.bytes(ChangeLogSettings.DEFAULT.maxBytes()) + ".",
+                "To turn it off, write `change-log: false` in " + config + ".");
     }
 
     private static String describeRepairs(SetupWizard.Result result) {

@@ -26,12 +26,14 @@ final class SnapshotSetupCheckTest {
     }
 
     @Test
-    void a_change_log_without_etcd_for_the_replay_fails_the_check() throws InterruptedException {
+    void a_change_log_without_etcd_for_the_replay_is_a_warning() throws InterruptedException {
         var lines = checkWithoutEtcd(true, Scene.of(3).state());
 
         assertThat(lines.get(1).what()).endsWith("in at most 2.0 GiB");
-        assertThat(lines.getLast().format()).startsWith("fail").contains("3.4", "from the change log", "`drill-with`");
-        assertThat(checkWithoutEtcd(false, Scene.of(3).state())).noneMatch(CheckLine::isFailure);
+        assertThat(lines.getLast().format())
+                .startsWith("warn")
+                .contains("3.4", "not the whole cluster", "`drill-with`");
+        assertThat(lines).noneMatch(CheckLine::isFailure);
     }
 
     @Test
@@ -39,7 +41,7 @@ final class SnapshotSetupCheckTest {
         var down = Scene.of(1).silent(1).state();
 
         assertThat(checkWithoutEtcd(true, down).getLast().format())
-                .startsWith("fail")
+                .startsWith("warn")
                 .contains("I find no etcd");
         assertThat(checkWithoutEtcd(false, down)).hasSize(1);
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -89,10 +90,14 @@ final class SetupWizardTest {
     }
 
     private ClusterDiscovery.FoundCluster found(Optional<EtcdAccess.Login> login) {
+        return found(login, new Version(3, 6, 17));
+    }
+
+    private ClusterDiscovery.FoundCluster found(Optional<EtcdAccess.Login> login, Version version) {
         return new ClusterDiscovery.FoundCluster(
                 List.of(new Url("http", "127.0.0.1", 2379)),
                 new ClusterId(0x1234),
-                new Version(3, 6, 17),
+                version,
                 new EtcdAccess(Optional.empty(), login, folder));
     }
 
@@ -114,6 +119,28 @@ final class SetupWizardTest {
                 .isPresent();
         assertThatThrownBy(() -> setup(config).write(ClusterDiscoveryTest.none(), new WallClock()))
                 .hasMessageContaining("already exists");
+    }
+
+    @Test
+    void the_change_log_is_on() throws Exception {
+        var config = folder.resolve("quorate.yaml");
+        var setup = setup(config);
+        setup.write(found(Optional.empty()), setup.newRouteFinder(AnsibleInventory.NONE));
+
+        var snapshots = ConfigurationFile.read(config).clusters().getFirst().snapshots();
+        assertThat(snapshots.orElseThrow().schedule().changeLog()).contains(ChangeLogSettings.DEFAULT);
+    }
+
+    @Test
+    void etcd_2_gets_neither_snapshots_nor_a_change_log() throws Exception {
+        var config = folder.resolve("quorate.yaml");
+        var setup = setup(config);
+        var found = found(Optional.empty(), new Version(2, 3, 8));
+        var result = setup.write(found, setup.newRouteFinder(AnsibleInventory.NONE));
+
+        assertThat(ConfigurationFile.read(config).clusters().getFirst().snapshots())
+                .isEmpty();
+        assertThat(result.snapshotFolder()).isEmpty();
     }
 
     @Test
