@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -82,6 +83,14 @@ public class RehearsalCluster implements EtcdPort, HostPort {
         world.host(number).wipeData();
         world.runUntilStable();
         databases.finishPendingWork();
+    }
+
+    /// A client writes one key, if there is a quorum.
+    public synchronized void write() {
+        world.leader().ifPresent(leader -> {
+            world.raft.propose(new Change.None(), leader);
+            world.runUntilStable();
+        });
     }
 
     @Override
@@ -229,6 +238,10 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {}
+
+    synchronized long readRevision() {
+        return world.lastLeaderData.revision;
+    }
 
     synchronized void advanceSimulation() {
         databases.finishPendingWork();

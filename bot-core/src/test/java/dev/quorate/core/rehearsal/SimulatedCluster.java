@@ -225,13 +225,6 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
         databaseControls.finishPendingWork();
     }
 
-    /// A client writes one key, if there is a quorum.
-    public synchronized void write() {
-        if (world.leader().isPresent()) {
-            propose(new Change.None());
-        }
-    }
-
     /// Somebody else adds a member.
     public synchronized void addExternally(Url peerUrl) {
         propose(new Change.AddLearner(peerUrl));

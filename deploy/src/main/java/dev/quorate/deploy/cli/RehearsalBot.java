@@ -15,15 +15,23 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.RehearsalCluster;
+import dev.quorate.core.rehearsal.RehearsalKeysCluster;
+import dev.quorate.core.rehearsal.RehearsalValues;
 import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotScheduler;
+import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.record.PageRunTexts;
+import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.PageSessions;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
+import dev.quorate.snapshot.EtcdPrograms;
+import dev.quorate.snapshot.LocalRestoreTester;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,7 +63,7 @@ final class RehearsalBot implements AutoCloseable {
     static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final Clock clock;
-    private final RehearsalCluster cluster;
+    private final RehearsalKeysCluster cluster;
     private final Engine engine;
     private final ConsoleChat console;
     private final AtomicReference<Routes> routes = new AtomicReference<>(Routes.NONE);
@@ -64,7 +72,7 @@ final class RehearsalBot implements AutoCloseable {
 
     RehearsalBot(Path socket, Store store, Clock clock) {
         this.clock = clock;
-        cluster = new RehearsalCluster(NAME, 3, clock);
+        cluster = new RehearsalKeysCluster(NAME, 3, clock);
         var inventory = cluster.inventory(List.of(ROOM));
         var people = new MemoryPeople(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalBot::account, name -> new Person(name, Set.of(GROUP)))));
@@ -106,11 +114,7 @@ final class RehearsalBot implements AutoCloseable {
 
     /// Lets a member die before the eyes of the watch. The console opens once the room has been told.
     void start() throws ListenException, InterruptedException {
-        site.map(WebSite::routes).ifPresent(routes::set);
-        site.map(WebSite::signInLinks).ifPresent(engine::connect);
-        engine.connect(List.of(console));
-        engine.recover();
-        engine.watch().runOneRound();
+        connect();
         cluster.wipeMemberData(2);
         engine.watch().start();
         var deadline = clock.elapsed().plus(MAX_WAIT);
@@ -118,6 +122,30 @@ final class RehearsalBot implements AutoCloseable {
             clock.pause(POLL_INTERVAL.dividedBy(20));
         }
         console.listen(engine);
+    }
+
+    /// Leaves the cluster healthy, and returns its keys. The plans keep their copies of keys in `folder`.
+    RehearsalValues startWithKeys(Path folder) throws ListenException, InterruptedException {
+        var ports = new SnapshotPorts(
+                NAME,
+                Optional.empty(),
+                new SnapshotSource(cluster, cluster.inventory(List.of(ROOM)).endpoints()),
+                new SnapshotDirectory(folder),
+                new LocalRestoreTester(folder, new EtcdPrograms(List.of()), clock),
+                Optional.empty());
+        engine.attachSnapshots(
+                context -> new SnapshotScheduler(List.of(ports), context, () -> true, clock, Runnable::run));
+        connect();
+        console.listen(engine);
+        return cluster.values();
+    }
+
+    private void connect() throws InterruptedException {
+        site.map(WebSite::routes).ifPresent(routes::set);
+        site.map(WebSite::signInLinks).ifPresent(engine::connect);
+        engine.connect(List.of(console));
+        engine.recover();
+        engine.watch().runOneRound();
     }
 
     /// A new link that signs alice in. Empty if there is no page.

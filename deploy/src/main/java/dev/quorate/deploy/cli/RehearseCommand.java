@@ -8,6 +8,7 @@ import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.RehearsalValues;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.deploy.cli.io.Arguments;
@@ -19,13 +20,18 @@ import dev.quorate.deploy.cli.io.StandardInput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.LogSilencer;
+import dev.quorate.snapshot.LocalRestoreTester;
 import dev.quorate.store.SqliteAuditRecord;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -36,20 +42,32 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
             "--socket",
             "Run the rehearsal interactively, with `quorate chat` on this socket. The room is ops. The people are"
                     + " alice, bob and carol.");
+    private static final Option<Boolean> UNDO =
+            Option.flag("--undo", "Show how a key with a wrong value gets its earlier value back.");
 
     static final Usage USAGE = Usage.of(
                     "rehearse", "Shows a repair on a simulated cluster. Changes nothing real.", RehearseCommand::of)
-            .withOptions(SOCKET, RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG)
-            .withExamples("rehearse", "rehearse --room slack:C024BE91L --config rehearsal.yaml");
+            .withOptions(UNDO, SOCKET, RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG)
+            .withExamples("rehearse", "rehearse --undo", "rehearse --room slack:C024BE91L --config rehearsal.yaml");
 
     /// How long the web page stays up after the repair.
     private static final Duration PAGE_LIFETIME = Duration.ofMinutes(15);
+
+    private static final String KEY = "/app/config/db";
+    private static final String RIGHT_VALUE = "db-prod:5432";
+    private static final String WRONG_VALUE = "db-test:5432";
 
     private interface Scenario {
         int play(RehearsalBot bot) throws InterruptedException;
     }
 
     private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
+        if (given.isOn(UNDO)) {
+            if (given.has(SOCKET) || given.has(RehearseInChatCommand.ROOM) || given.has(RehearseInChatCommand.CONFIG)) {
+                throw given.usageError("--undo plays by itself in the terminal, so it takes no other option.");
+            }
+            return () -> playScriptedUndo(clock, commandOutput);
+        }
         if (given.has(RehearseInChatCommand.ROOM) || given.has(RehearseInChatCommand.CONFIG)) {
             if (given.has(SOCKET)) {
                 throw given.usageError("--socket rehearses in the terminal, so it takes neither --room nor --config.");
@@ -108,13 +126,63 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
                     "The web page stops when this command exits. To keep it running, and type the commands yourself:",
                     "  quorate rehearse --socket " + socket));
         }
-        streams.print(List.of("next: " + (Files.exists(Usage.DEFAULT_CONFIG) ? "sudo " : "")
-                + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));
+        streams.print(List.of(describeNextStep()));
         if (stays) {
             printLink(bot);
             awaitEnter();
         }
         return code;
+    }
+
+    private static int playScriptedUndo(Clock clock, CommandOutput commandOutput) throws InterruptedException {
+        try {
+            var folder = Files.createTempDirectory("quorate-rehearsal-");
+            var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, commandOutput);
+            try (var bot = new RehearsalBot(rehearsal.socket(), new MemoryAuditRecord().toStore(), clock)) {
+                return rehearsal.playUndo(bot.startWithKeys(folder));
+            } finally {
+                LocalRestoreTester.deleteLeftovers(folder);
+            }
+        } catch (IOException | ListenException e) {
+            return commandOutput.fail("the rehearsal cannot go on: " + e.getMessage());
+        }
+    }
+
+    /// alice and bob each type the command that the bot's last answer has shown them.
+    private int playUndo(RehearsalValues values) throws IOException {
+        values.put(KEY, RIGHT_VALUE);
+        values.put(KEY, WRONG_VALUE);
+        streams.print(List.of("A script overwrites " + KEY + " with " + WRONG_VALUE + ". It was " + RIGHT_VALUE + "."));
+
+        var revert = sendAndFind("changes " + KEY, "revert keys [\\w/, ]+");
+        var approval = sendAndFind(revert + " because a script wrote the wrong value", "approve [0-9a-f]{8}");
+        var code = sendAs("bob", approval);
+        var value = values.read(KEY, RehearsalValues.NOW).orElseThrow().value();
+        streams.print(List.of(
+                "",
+                "A client now reads " + StandardCharsets.UTF_8.decode(value) + " from " + KEY + ".",
+                "That cluster was simulated; nothing real was touched.",
+                describeNextStep()));
+        return code;
+    }
+
+    /// Sends alice's command, prints the answer, and returns the first part of it that matches.
+    private String sendAndFind(String command, String regex) throws IOException {
+        var answer = new ByteArrayOutputStream();
+        var captured = new CommandOutput(new PrintStream(answer, true, StandardCharsets.UTF_8), streams.err());
+        var _ = new RehearseCommand(socket, clock, captured).sendAs("alice", command, "--no-wait");
+        var text = answer.toString(StandardCharsets.UTF_8);
+        streams.out().print(text);
+        var found = Pattern.compile(regex).matcher(text);
+        if (!found.find()) {
+            throw new IOException("the bot's answer has no command for the next step.");
+        }
+        return found.group();
+    }
+
+    private static String describeNextStep() {
+        return "next: " + (Files.exists(Usage.DEFAULT_CONFIG) ? "sudo " : "")
+                + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)";
     }
 
     /// Only on a terminal, so that no script waits.

@@ -110,6 +110,25 @@ final class TutorialTest {
         }
     }
 
+    @Test
+    void the_rehearsed_undo_brings_the_right_value_back() {
+        var printed = new ByteArrayOutputStream();
+        var code = run(printed, "rehearse", "--undo");
+
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .containsSubsequence(
+                        "with db-test:5432",
+                        "alice> changes /app/config/db",
+                        "revert keys /app/config/db from ",
+                        "alice> revert keys /app/config/db from ",
+                        "1 key gets its earlier value",
+                        "bob> approve",
+                        "I reverted 1 key",
+                        "revert keys * from plan ",
+                        "A client now reads db-prod:5432");
+        assertThat(code).isZero();
+    }
+
     private static List<String> pieces(String shown) {
         return Stream.of(shown.split("\\.\\.\\.|\n", -1))
                 .map(piece -> piece.strip().replaceAll("\\s+", " "))
