@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ abstract class ServedKeysFixture {
     @TempDir
     Path home;
 
-    private final List<AutoCloseable> open = new ArrayList<>();
+    final List<AutoCloseable> open = new ArrayList<>();
     final StringBuilder heard = new StringBuilder();
     final AtomicInteger passes = new AtomicInteger(Integer.MAX_VALUE);
     OneEtcd etcd;
@@ -44,8 +45,13 @@ abstract class ServedKeysFixture {
     }
 
     void startBot(String settings) {
+        startBot(settings, UnaryOperator.identity());
+    }
+
+    /// `edit` changes the text of the configuration.
+    private void startBot(String settings, UnaryOperator<String> edit) {
         var folder = ServedBot.folder(home.resolve("bot"));
-        var file = folder.write("""
+        var file = folder.write(edit.apply("""
             store: sqlite:quorate.db
             clusters:
               lab:
@@ -57,7 +63,7 @@ abstract class ServedKeysFixture {
               bob: {unix: bob, groups: [etcd-oncall]}
             chats:
               console: {socket: chat.sock, allow-as: true}
-            """.formatted(etcd.url(), settings));
+            """.formatted(etcd.url(), settings)));
         var wiring = ClusterWiring.of(ConfigurationFile.read(file), new SystemClock());
         bot = new ServedBot(folder, cluster -> {
             var ports = wiring.connect(cluster);
@@ -72,7 +78,11 @@ abstract class ServedKeysFixture {
     }
 
     void startBotWithLog() {
-        startBot(WITH_LOG);
+        startBotWithLog(UnaryOperator.identity());
+    }
+
+    void startBotWithLog(UnaryOperator<String> edit) {
+        startBot(WITH_LOG, edit);
         Await.until(
                 "the first snapshot", () -> !listFiles("snapshots/lab", ".db").isEmpty());
     }

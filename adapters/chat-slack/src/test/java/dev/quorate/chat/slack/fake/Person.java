@@ -107,6 +107,18 @@ public final class Person {
         }
     }
 
+    /// Clicks a button of an ephemeral message. Slack does not send such a message along with the click.
+    public Delivery clicksInWhisper(String channel, JsonObject whisper, String actionId) {
+        synchronized (workspace) {
+            var button = button(whisper.get("blocks"), actionId)
+                    .orElseThrow(() -> new AssertionError("there is no button " + actionId + " on " + whisper));
+            var click = click(channel, Json.text(whisper, "ts"), actionId, Json.text(button, "value"));
+            click.getAsJsonObject("container").addProperty("is_ephemeral", true);
+            click.remove("message");
+            return deliveries.send("interactive", click);
+        }
+    }
+
     /// Sends a forged click that does not come from Slack's app.
     public Delivery forges(String channel, String ts, String actionId, String value) {
         synchronized (workspace) {
