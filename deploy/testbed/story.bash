@@ -231,6 +231,14 @@ close_chats() {
 
 answer_to() { say_as bob "$@" && say "$answer"; } # WORDS [FLAG...]: prints the text
 
+# Sets `undo_command` to the first command that `changes` prints.
+read_undo() { # WORDS after `changes`
+  local command=$'revert keys [^`\n]+'
+  say_as bob "changes $1"
+  [[ $answer =~ $command ]] || wrong "\`changes $1\` names no command: $answer"
+  undo_command=${BASH_REMATCH[0]}
+}
+
 expect_refusal() { # WORDS CODE
   say_as bob "$1"
   jq -es --arg code "$2" 'any(.kind == "refusal" and .code == $code)' "$work/answer.json" >/dev/null \

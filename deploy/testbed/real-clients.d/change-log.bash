@@ -87,7 +87,7 @@ ask_for_moment() {
   say_as bob changes
   expect "$answer" '/registry/secrets/'
   ! grep -qF -e "$secret_value" -e "$(printf %s "$secret_value" | base64 | head -c 20)" "$work/answer.json" || wrong "\`changes\` shows a value: $answer"
-  [[ $answer =~ restore\ keys\ /registry/configmaps/shop/[^\ ]*\ from\ ([0-9]+) ]] || wrong "\`changes\` names no moment to restore: $answer"
+  [[ $answer =~ revert\ keys\ /registry/configmaps/shop/[^\ ]*\ from\ ([0-9]+) ]] || wrong "\`changes\` names no moment to restore: $answer"
   echo "${BASH_REMATCH[1]}"
 }
 

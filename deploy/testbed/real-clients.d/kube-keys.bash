@@ -1,8 +1,10 @@
 # shellcheck shell=bash disable=SC2154  # the other parts have `work`, `state`, `answer`, `card` and `secret_value`
 # Deleted objects, a deleted namespace, and an owner with its objects come back from the change log. kube-apiserver and
-# a writer run all the time. The controllers that collect garbage are restarted only for the last of these.
+# a writer run all the time. The controllers that collect garbage are restarted only for the last of these. Then come
+# the card's warnings, and many objects under a watch that is cut. Only the rotation of a key restarts kube-apiserver.
 
 shop_kinds=configmaps,secrets,deployments,replicasets,widgets
+stock_size=1000
 
 story_kube_keys() {
   # shellcheck disable=SC2034  # story.bash reads them
@@ -18,10 +20,14 @@ story_kube_keys() {
   undo_deleted_objects
   undo_deleted_namespace
   undo_deleted_owner
+  warn_of_taken_address
+  warn_of_lost_volume
+  undo_under_cut_watch
   check_secret_is_kept
   kill -0 "$controllers" || wrong "kube-controller-manager has ended: $(tail -n 3 "$work/controllers.log")"
   [[ ! -s $work/refused.log ]] || wrong "a write failed: $(head -n 1 "$work/refused.log")"
   check_kubernetes kube-keys 0
+  warn_of_rotated_key
 }
 
 keep_chat_line() { printf '%s\n' "$1" >>"$work/chat.json"; } # LINE
@@ -54,7 +60,8 @@ END
 
 start_controllers() {
   "$kube_programs/kube-controller-manager" --kubeconfig="$work/kubeconfig" --leader-elect=false --secure-port=0 --kube-api-qps=200 \
-    --controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount >>"$work/controllers.log" 2>&1 </dev/null &
+    --controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount,persistentvolume-binder,pv-protection,pvc-protection \
+    >>"$work/controllers.log" 2>&1 </dev/null &
   controllers=$!
 }
 
@@ -114,9 +121,8 @@ undo_deleted_objects() {
   kubectl delete configmaps,secrets,deployments,widgets --all --wait=false >/dev/null
   await has_objects "$shop_kinds,pods" 0
   compact_history
-  say_as bob 'changes /registry/'
-  [[ $answer =~ restore\ keys\ [^[:space:]]+\ from\ [0-9]+ ]] || wrong "\`changes\` names no command: $answer"
-  restore_beside_writer "${BASH_REMATCH[0]}"
+  read_undo /registry/
+  restore_beside_writer "$undo_command"
   expect_shop_back
 }
 
@@ -162,6 +168,120 @@ undo_deleted_owner() {
   sleep 5
   expect_shop_back
 }
+
+# A watch that resumes skips the rest of the revision that it saw last, so objects must not share one.
+undo_under_cut_watch() {
+  local path=/api/v1/namespaces/stock/configmaps watcher cuts seen versions
+  kubectl create namespace stock >/dev/null
+  jq -n --argjson count "$stock_size" 'range($count) | {apiVersion: "v1", kind: "ConfigMap", metadata: {name: "item-\(.)"}, data: {price: "\(.)"}}' \
+    | kubectl create --namespace=stock --validate=false --filename=- >/dev/null
+  kube "$path" | list_stock >"$work/stock"
+  kube "$path" --request DELETE --max-time "$wait_seconds" >/dev/null
+  compact_history
+  read_undo /registry/configmaps/stock/
+  watch_in_pieces "$path" "$(kube "$path" | jq -r .metadata.resourceVersion)" &
+  watcher=$!
+  restore_beside_writer "$undo_command"
+  wait "$watcher" || wrong "the watch has ended after $(wc -l <"$work/events") of $stock_size events: $(tail -n 1 "$work/events" | cut -c1-300)"
+  jq -s '{items: map(select(.type == "ADDED").object)}' "$work/events" | list_stock >"$work/seen"
+  seen=$(comm -12 "$work/stock" "$work/seen" | wc -l)
+  versions=$(jq .object.metadata.resourceVersion "$work/events" | sort -u | wc -l)
+  cuts=$(awk -v end="$(run_span | cut -d' ' -f2)" '$1 < end' "$work/cuts" | wc -l)
+  tell "a watch that was cut $cuts times during the run saw $seen objects, with $versions resource versions"
+  ((seen == stock_size && versions == stock_size)) || wrong "the watch had to see $stock_size of each."
+  ((cuts >= 3)) || stop 2 "the watch was not cut often enough during the run."
+  kube "$path" | list_stock | cmp -s - "$work/stock" || wrong "the objects are not as they were."
+}
+
+list_stock() { jq -c '.items[] | [.metadata.name, .metadata.uid, .data]' | sort; } # a list on stdin
+
+# Cuts the watch after each 37 events, which divides no batch evenly, and resumes it as an informer does.
+watch_in_pieces() { # PATH RESOURCE-VERSION
+  local version=$2 left piece
+  for ((left = stock_size; left > 0; left -= piece)); do
+    piece=$((left < 37 ? left : 37))
+    head -n "$piece" < <(kube "$1?watch=true&resourceVersion=$version" --no-buffer --max-time "$wait_seconds" 2>/dev/null) >>"$work/events"
+    milliseconds >>"$work/cuts"
+    (($(wc -l <"$work/events") == stock_size - left + piece)) || return
+    version=$(tail -n 1 "$work/events" | jq -er .object.metadata.resourceVersion) || return
+  done
+}
+
+# ---- The card's warnings. Each is absent at first, and appears with its cause.
+
+names_undo() { [[ $(answer_to "changes $1 only deleted") == *'revert keys '* ]]; } # KEY
+
+preview_undo() { # KEY
+  await names_undo "$1"
+  read_undo "$1 only deleted"
+  say_as bob "preview $undo_command"
+  expect "$answer" '1 key was deleted, and comes back'
+}
+
+expect_no_warning() { # KEY
+  preview_undo "$1"
+  [[ $answer != *WARNING* ]] || wrong "there is a warning without a cause: $answer"
+}
+
+expect_warning() { # KEY PATTERN
+  preview_undo "$1"
+  expect "$answer" "WARNING: $2"
+}
+
+create_service() { # NAME IP NODE-PORT
+  send_object /api/v1/namespaces/shop/services "\"metadata\": {\"name\": \"$1\"},
+    \"spec\": {\"type\": \"NodePort\", \"clusterIP\": \"$2\", \"ports\": [{\"port\": 80, \"nodePort\": $3}]}"
+}
+
+warn_of_taken_address() {
+  local key=/registry/services/specs/shop/front warning='1 other Service now has a cluster IP or a node port'
+  create_service front 10.96.0.10 30010
+  create_service back 10.96.0.11 30011
+  kubectl delete service front >/dev/null
+  expect_no_warning "$key"
+  create_service same-ip 10.96.0.10 30012
+  expect_warning "$key" "$warning"
+  kubectl delete service same-ip >/dev/null
+  create_service same-port 10.96.0.12 30010
+  expect_warning "$key" "$warning"
+}
+
+warn_of_lost_volume() {
+  local key=/registry/persistentvolumeclaims/shop/data
+  send_object /api/v1/persistentvolumes '"metadata": {"name": "disk"},
+    "spec": {"accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}, "csi": {"driver": "disk.invalid", "volumeHandle": "1"}}'
+  kubectl wait persistentvolume/disk --for='jsonpath={.status.phase}=Available' --timeout="${wait_seconds}s" >/dev/null
+  send_object /api/v1/namespaces/shop/persistentvolumeclaims '"metadata": {"name": "data"},
+    "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}'
+  kubectl wait persistentvolumeclaim/data --for='jsonpath={.status.phase}=Bound' --timeout="${wait_seconds}s" >/dev/null
+  kubectl delete persistentvolumeclaim data --timeout="${wait_seconds}s" >/dev/null
+  expect_no_warning "$key"
+  kubectl delete persistentvolume disk --namespace= --timeout="${wait_seconds}s" >/dev/null
+  expect_warning "$key" 'The volume of 1 claim is gone'
+}
+
+# A rotation writes each live Secret again, with the new key.
+warn_of_rotated_key() {
+  local key=/registry/secrets/shop/token name
+  kill "$controllers"
+  encrypt_secrets_with 1
+  for name in token other; do kubectl create secret generic "$name" >/dev/null; done
+  kubectl delete secret token >/dev/null
+  expect_no_warning "$key"
+  encrypt_secrets_with 2 1
+  kubectl get secrets --output=json | kubectl replace --filename=- >/dev/null
+  expect_warning "$key" '1 object is encrypted with a key that I found on no live object'
+}
+
+encrypt_secrets_with() { # NUMBER-OF-A-KEY...: the first one writes
+  jq -n '$ARGS.positional | map({name: "key\(.)", secret: (. * 32 | @base64)}) as $keys
+    | {apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration",
+      resources: [{resources: ["secrets"], providers: [{aescbc: {$keys}}, {identity: {}}]}]}' --args "$@" >"$work/encryption.json"
+  { kill -KILL "$apiserver" && wait "$apiserver"; } 2>/dev/null || true
+  run_apiserver --encryption-provider-config="$work/encryption.json"
+}
+
+# ---- The Secret's value
 
 # Base64 has three spellings of a text, which depend on where it begins.
 check_secret_is_kept() {

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154  # the other parts have `work`, `state`, `members`, `near` and `scheme`
-# A kube-apiserver that keeps its objects in the lab's etcd. It is never restarted, and compacts every ten seconds.
+# A kube-apiserver that keeps its objects in the lab's etcd. No repair restarts it. It compacts every ten seconds.
 
 # shellcheck disable=SC2120  # another part passes them
 start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
@@ -15,14 +15,21 @@ start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
     trust=(--etcd-cafile="$state/ca.pem" --etcd-certfile="${1:-$folder/etcd.pem}" --etcd-keyfile="${2:-$folder/etcd.key}")
   fi
   servers=$(printf "$scheme://%s:2379," "${members[@]}")
-  "$kube_apiserver" --etcd-servers="${servers%,}" "${trust[@]}" --etcd-compaction-interval=10s \
-    --bind-address=127.0.0.1 --advertise-address="$near" --cert-dir="$folder" --token-auth-file="$folder/tokens" \
-    --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=https://lab.invalid \
-    --service-account-key-file="$folder/accounts.key" --service-account-signing-key-file="$folder/accounts.key" \
-    >"$work/apiserver.log" 2>&1 </dev/null &
-  eventually kube /readyz >/dev/null 2>&1 || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
+  apiserver_flags=(--etcd-servers="${servers%,}" "${trust[@]}" --etcd-compaction-interval=10s
+    --bind-address=127.0.0.1 --advertise-address="$near" --cert-dir="$folder" --token-auth-file="$folder/tokens"
+    --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=https://lab.invalid
+    --service-account-key-file="$folder/accounts.key" --service-account-signing-key-file="$folder/accounts.key")
+  run_apiserver
   : >"$work/given-up"
   start_writing create_config_map
+}
+
+# Sets `apiserver`.
+# shellcheck disable=SC2120  # another part passes them
+run_apiserver() { # [FLAG...]
+  "$kube_apiserver" "${apiserver_flags[@]}" "$@" >"$work/apiserver.log" 2>&1 </dev/null &
+  apiserver=$!
+  eventually kube /readyz >/dev/null 2>&1 || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
 }
 
 kube() { # PATH CURL-OPTION...
