@@ -57,6 +57,8 @@ class CardsTest {
         add("certificates that end soon", renewal, PlanText.card(renewal));
         var keys = (Plan) RestoredKeys.plan(Scene.of(3), 50_000, new DeletedKeys.Kubernetes(true, 0, 4));
         add("a deleted namespace", keys, PlanText.card(keys));
+        var revert = (Plan) RestoredKeys.planRevert(Scene.of(3), new DeletedKeys.Reverted(40, 3, 10, 1, 2, 0));
+        add("wrong writes", revert, PlanText.card(revert));
         Golden.matches("cards", String.join("\n\n", cards));
         Golden.matches("explanations", String.join("\n\n", explanations));
 

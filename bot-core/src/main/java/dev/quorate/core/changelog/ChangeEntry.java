@@ -47,6 +47,8 @@ public record ChangeEntry(
         TOO_OLD,
         /// The keys have a lease now, or are terminating.
         BLOCKED,
+        /// The deleted keys exist, and their earlier values are unknown.
+        EXISTS_AGAIN,
         /// The keys are as they were before.
         DONE;
 

@@ -153,7 +153,8 @@ final class ChangeFinder {
         var wasPlain = !state.isLeased && state.termination.isEmpty();
         var isSame = before == KeyState.hash(fields);
         state.set(fields, isSame ? previous : revision);
-        if (isSame || !wasPlain || state.isLeased) {
+        // A lease on a plain key is listed, because the key vanishes with it.
+        if (isSame || !wasPlain || (state.isLeased && (isCreated || before == KeyState.UNKNOWN))) {
             return;
         }
 
@@ -191,6 +192,7 @@ final class ChangeFinder {
                 obstacle);
         state.setAbsent();
         state.changedAt = revision;
+        state.deletedAt = revision;
 
         if (!hadLease && state.createdAt <= start.before()) {
             collect(input, change, container, start);
@@ -246,7 +248,7 @@ final class ChangeFinder {
         var isContinued = earlier != null && isContinued(topic, earlier, next);
         var group = isContinued ? Objects.requireNonNull(earlier) : next;
 
-        if (!topic.isBusy() && next.isWanted()) {
+        if (next.isWanted()) {
             keepOthersApart(topic, next);
             ranking.noteInBurst(topic, next, WRITE_PAUSE, MAX_WRITE_TIME);
         }
@@ -281,7 +283,11 @@ final class ChangeFinder {
             if (other.getValue().end().isBefore(next.end().minus(MAX_WRITE_TIME))) {
                 return;
             }
-            if (!Collections.disjoint(other.getKey().kinds(), topic.kinds())) {
+            // Between two states, a key that was deleted and created again looks overwritten.
+            var isRecreated = topic.kinds().contains(ChangeKind.CREATED)
+                    && other.getKey().kinds().contains(ChangeKind.OVERWRITTEN)
+                    && next.hasKeyChangedAmid(other.getValue());
+            if (isRecreated || !Collections.disjoint(other.getKey().kinds(), topic.kinds())) {
                 other.getValue().keepApartFrom(next);
             }
         }

@@ -182,6 +182,10 @@ final class ChangeGroup {
                         && findCommonPrefix(keys, next.keys).key().length() >= shortestPrefix);
     }
 
+    boolean hasKeyChangedAmid(ChangeGroup other) {
+        return previous > other.before;
+    }
+
     Set<ChangeKind> kinds() {
         return Stream.of(ChangeKind.values())
                 .filter(kind -> counts[kind.ordinal()] > 0)
@@ -240,13 +244,16 @@ final class ChangeGroup {
                 : best;
     }
 
-    /// Decides as the plan would. A deleted key whose value at the group's start is unknown is back once it exists.
+    /// Decides as the plan would. The value that a deleted key had at the group's start may be unknown.
     private ChangeEntry.Undo judge(Change change) {
         var now = change.key();
         var isUnknown = change.previous() > before
                 || (change.kind() == ChangeKind.DELETED && change.before() == KeyState.UNKNOWN);
-        if (now.value == change.before() || (isUnknown && now.value != KeyState.ABSENT)) {
+        if (now.value == change.before()) {
             return ChangeEntry.Undo.DONE;
+        }
+        if (isUnknown && now.value != KeyState.ABSENT) {
+            return ChangeEntry.Undo.EXISTS_AGAIN;
         }
         if (change.obstacle().isPresent()) {
             return change.obstacle().get();
@@ -254,8 +261,7 @@ final class ChangeGroup {
         if (now.isLeased || now.termination.isPresent()) {
             return ChangeEntry.Undo.BLOCKED;
         }
-        var isUnchanged =
-                now.value == change.after() && (now.value != KeyState.ABSENT || now.changedAt <= change.revision());
+        var isUnchanged = now.value == change.after() && now.deletedAt <= change.revision();
         return isUnchanged ? ChangeEntry.Undo.READY : ChangeEntry.Undo.CHANGED;
     }
 

@@ -71,6 +71,10 @@ final class ChangeRanking {
         if (!kinds.containsAll(topic.kinds())) {
             return;
         }
+        if (topic.isBusy()) {
+            burst.ifPresent(current -> current.keepApartFrom(next));
+            return;
+        }
         var current =
                 burst.filter(one -> !next.end().isAfter(one.end().plus(pause))).orElse(null);
         if (current == null) {
@@ -86,7 +90,8 @@ final class ChangeRanking {
         }
     }
 
-    /// The first writes of a busy key are known as such only now.
+    /// The first writes of a busy key are known as such only now. One of them stays, because a pipeline that writes
+    /// wrong values again and again has replaced the right one first.
     ChangeSummary.Entries finish(Predicate<ChangeGroup> isBusy, Instant from) {
         var entries = new ArrayList<ChangeEntry>();
         for (var rank = 0; rank < MAX_NEWEST + MAX_LARGEST; rank++) {
@@ -99,7 +104,11 @@ final class ChangeRanking {
         var kept = byKind.values().stream().mapToLong(List::size).sum();
         var hidden = count - kept;
 
-        newestBusy.ifPresent(group -> entries.add(group.toEntry(true)));
+        var firstBusy = byKind.values().stream()
+                .flatMap(List::stream)
+                .filter(isBusy)
+                .max(Comparator.comparingLong(ChangeGroup::count).thenComparing(NEWEST_FIRST));
+        Stream.concat(newestBusy.stream(), firstBusy.stream()).forEach(group -> entries.add(group.toEntry(true)));
         entries.sort(
                 Comparator.comparing(entry -> entry.isBusy() || !entry.undo().hasCommand()));
         var together = mixedBurst

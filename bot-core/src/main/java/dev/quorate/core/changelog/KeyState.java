@@ -27,6 +27,7 @@ final class KeyState {
 
     long changedAt;
     long createdAt;
+    long deletedAt;
     boolean isLeased;
     Optional<Termination> termination = Optional.empty();
 
@@ -36,8 +37,9 @@ final class KeyState {
     private int overwrites;
     private Instant overwrittenAt = Instant.MIN;
 
+    /// The same value with a lease is another one.
     static long hash(KeyValueFields stored) {
-        return LeasedKeys.hash(stored.value()) | 1;
+        return (LeasedKeys.hash(stored.value()) ^ (stored.lease() == 0 ? 0 : Long.MIN_VALUE)) | 1;
     }
 
     void set(KeyValueFields stored, long revision) {

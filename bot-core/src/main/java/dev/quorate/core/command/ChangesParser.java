@@ -56,7 +56,8 @@ final class ChangesParser {
     }
 
     private static Optional<ChangesQuestion> readTimes(Optional<KeyPattern> keys, String text) {
-        var span = text.replaceFirst("(?<=:\\d\\d)-(?=\\d?\\d:\\d\\d(?::\\d\\d)?(?: [A-Za-z]+)?$)", " to ")
+        var span = text.replaceFirst("(?i) (?:to|until) now$", "")
+                .replaceFirst("^(?![^ ]*\\dT)(.*)(?<=:\\d\\d)-(?=\\d?\\d:\\d\\d(?::\\d\\d)?(?: [A-Za-z]+)?$)", "$1 to ")
                 .replaceFirst("(?i)^yesterday$", "yesterday 00:00 to today 00:00")
                 .replaceFirst("(?i)^(?:since )?(today|yesterday)$", "$1 00:00");
         var found = TIMES.matcher(MomentWords.join(span));
@@ -66,7 +67,7 @@ final class ChangesParser {
         var times = found.group(2) == null
                 ? List.of(found.group(1))
                 : MomentWords.completeEachOther(found.group(1), found.group(2));
-        return times.stream().allMatch(word -> !word.matches("\\d+") && MomentWords.isMoment(word))
+        return !times.isEmpty() && times.stream().allMatch(word -> !word.matches("\\d+") && MomentWords.isMoment(word))
                 ? Optional.of(
                         new ChangesQuestion(keys, String.join(" ", times), Duration.ZERO, times, Optional.empty()))
                 : Optional.empty();

@@ -21,8 +21,9 @@ public final class MomentWords {
 
     private static final Pattern REVISION = Pattern.compile("(?i)(?<!\\S)rev(?:ision)? ?(\\d{1,18})(?!\\S)");
 
-    private static final Pattern AGO = Pattern.compile("(?i)(?<!\\S)(?:(?:about|around) )?"
-            + "((?:\\d[\\d.]{0,9} ?[a-z]{1,7} ?){1,5}|(?:half )?[a-z]{1,7} (?:minute|hour|day|week)s? )ago(?!\\S)");
+    private static final Pattern AGO = Pattern.compile(
+            "(?i)(?<!\\S)(?:(?:about|around) )?((?:\\d[\\d.]{0,9} ?[wdhms][a-z]{0,6} ?){1,5}|(?:half )?[a-z]{1,7}"
+                    + " (?:minute|hour|day|week)s? )ago(?!\\S)");
 
     private static final String DAY = "\\d{4}-\\d\\d-\\d\\d|today|yesterday";
 
@@ -32,7 +33,8 @@ public final class MomentWords {
             + "(?: ?(?:UTC|GMT)?(?<sign>[+-])(?<hours>\\d\\d?)(?::?(?<minutes>\\d\\d))?(?: (?-i:[A-Z]{2,3}T|UTC))?"
             + "| ?(?<zone>UTC|(?!lost|at )[a-z]{2,3}T|MSK))?(?: (?<laterDay>today|yesterday))?(?!\\S)");
 
-    private static final Pattern WORD_PARTS = Pattern.compile("(?i)((?:" + DAY + ")[T-])?(\\d[\\d:.]*+(?:[ap]m)?)(.*)");
+    private static final Pattern WORD_PARTS =
+            Pattern.compile("(?i)((?:" + DAY + ")[T-])?(\\d\\d?(?=:|[ap]m)[\\d:.]*+)([ap]m)?(.*)");
 
     /// A time of day with any zone, or an hour with `am` or `pm`. A file's name ends in another way.
     private static final Pattern ANY_TIME = Pattern.compile("(?i)(?<!\\S)(?:(?:" + DAY + ")[T-])?\\d?\\d"
@@ -52,15 +54,18 @@ public final class MomentWords {
 
     private static String joinAgo(MatchResult found) {
         var words = found.group(1).toLowerCase(Locale.ROOT).replaceFirst("^a minute", "1m");
-        return DurationParser.parse(words)
-                .or(() -> DurationParser.findFirst(words).flatMap(DurationParser::parse))
+        var inDigits = Character.isDigit(words.charAt(0)) ? Optional.of(words) : DurationParser.findFirst(words);
+        return inDigits.flatMap(DurationParser::parse)
                 .filter(_ -> DurationParser.findAmbiguity(found.group(1)).isEmpty())
                 .map(length -> length.toString().substring("PT".length()).toLowerCase(Locale.ROOT) + "-ago")
                 .orElse(Matcher.quoteReplacement(found.group()));
     }
 
-    /// An offset loses its colon, because `02:00-02:10` is also a span of time.
+    /// `02:00-03:00` is also a span of time, so that is an offset only after a date, and every offset loses its colon.
     private static String joinClock(MatchResult found) {
+        if (found.group().matches("(?i)(?![\\d-]{10}T).*\\d-\\d\\d?:\\d\\d.*") && "-".equals(found.group("sign"))) {
+            return found.group();
+        }
         var day = found.group("day") == null ? found.group("laterDay") : found.group("day");
         var zone = found.group("sign") == null
                 ? Objects.requireNonNullElse(found.group("zone"), "")
@@ -75,17 +80,34 @@ public final class MomentWords {
                 + (zone.matches("(?i)UTC|GMT|[+-]0000") ? "" : zone);
     }
 
-    /// Returns the two ends of a span. In `yesterday 14:00 to 14:10 CET`, the day and the zone count for both.
+    /// Returns the two ends of a span. In `yesterday 14:00 to 14:10 CET`, the day and the zone count for both. Returns
+    /// nothing where that would be a guess, as for `2 to 3pm` and `yesterday 23:50 to 00:10`.
     static List<String> completeEachOther(String start, String end) {
         var first = WORD_PARTS.matcher(start);
         var last = WORD_PARTS.matcher(end);
-        if (!start.contains(":") || !end.contains(":") || !first.matches() || !last.matches()) {
-            return List.of(start, end);
+        if (!first.matches() || !last.matches()) {
+            var isNumberBesideTime = start.matches("\\d{1,3}") && !end.matches("\\d+") && isMoment(end);
+            var isTimeBesideNumber = end.matches("\\d{1,3}") && !start.matches("\\d+") && isMoment(start);
+            return isNumberBesideTime || isTimeBesideNumber ? List.of() : List.of(start, end);
         }
-        var day = last.group(1) == null ? Objects.requireNonNullElse(first.group(1), "") : "";
-        return List.of(
-                start + (first.group(3).isEmpty() ? last.group(3) : ""),
-                day + end + (last.group(3).isEmpty() ? first.group(3) : ""));
+
+        var words = List.of(complete(first, last), complete(last, first));
+        var sharesDay = (first.group(1) == null) != (last.group(1) == null);
+        var sharesHalf = (first.group(3) == null) != (last.group(3) == null);
+        return sharesHalf || (sharesDay && toTime(words.getLast()).isBefore(toTime(words.getFirst())))
+                ? List.of()
+                : words;
+    }
+
+    private static String complete(Matcher word, Matcher other) {
+        var day = word.group(1) == null ? Objects.requireNonNullElse(other.group(1), "") : "";
+        return day + word.group() + (word.group(4).isEmpty() ? other.group(4) : "");
+    }
+
+    private static Instant toTime(String word) {
+        return RestorePoint.parse(word, Instant.EPOCH).orElse(null) instanceof RestorePoint.AtTime(var time)
+                ? time
+                : Instant.MIN;
     }
 
     /// Returns the one word, if the whole text is a moment.

@@ -45,7 +45,7 @@ final class RevertParser {
             slots.put("KIND", new Ask.ForName(ChangeKind.toWord(kinds.get())));
         }
 
-        var moments = readMoments(parts[0]);
+        var moments = readMoments(parts[0].replaceFirst("(?i) (?:to|until|and) now$", ""));
         if (moments.isEmpty() || !moments.stream().allMatch(RevertParser::isSource)) {
             return Optional.empty();
         }

@@ -20,7 +20,7 @@ record ChangeEntryText(ChangeEntry entry) {
     /// Returns what has happened, and why its undo may do less than people expect.
     String describe() {
         return describeKeys() + "."
-                + (entry.isBusy() ? " It changes all the time, so I leave out its earlier writes." : "")
+                + (entry.isBusy() ? " That happens often; `changes KEY` lists more." : "")
                 + switch (entry.undo()) {
                     case READY -> "";
                     case PARTLY_CHANGED -> " Some have changed again since, and stay as they are.";
@@ -34,6 +34,7 @@ record ChangeEntryText(ChangeEntry entry) {
                     case FOR_KUBECTL -> " Delete such objects with kubectl, which runs their finalizers.";
                     case TOO_OLD -> " The deletion began before the changes that I have read.";
                     case BLOCKED -> " I leave keys alone that have a lease now, or are terminating.";
+                    case EXISTS_AGAIN -> Amounts.plural(entry.count(), " It exists again.", " They exist again.");
                     case DONE -> " That is already undone.";
                 };
     }

@@ -19,8 +19,8 @@ import java.util.Set;
 /// Compares the keys of two past states, and copies what it takes to put the earlier one back. It holds hashes and no
 /// values, and therefore reads the earlier state twice.
 ///
-/// A key has changed again if its present value is not that of the later state. For a key that is absent in both, only
-/// a change log can tell.
+/// A key has changed again if its present value is not that of the later state, or if it was deleted in between. Only a
+/// change log can tell the latter.
 final class ChangedKeyCollector {
 
     private static final long ABSENT = 0;
@@ -37,9 +37,10 @@ final class ChangedKeyCollector {
     private final KeySelection selection;
     private final KeyCopier copier;
 
-    /// By the hash of the key's name, as are the two sets.
+    /// By the hash of the key's name, as are the sets.
     private final Map<Long, Difference> differences = new HashMap<>();
 
+    private final Set<Long> deletedLater = new HashSet<>();
     private final Set<Long> returning = new HashSet<>();
     private final Set<Long> overwritten = new HashSet<>();
     private long deleted;
@@ -59,8 +60,9 @@ final class ChangedKeyCollector {
         differences.values().removeIf(one -> !request.kinds().contains(one.kind()));
 
         if (!differences.isEmpty()) {
+            after.source().scanLaterDeletions(selection, this::noteLaterDeletion);
             now.scan(selection, key -> differences.containsKey(KeyNameSet.hash(key)), this::decidePresent);
-            decideAbsent(after.source());
+            differences.forEach(this::decideAbsent);
             before.source().scan(selection, this::isWritten, this::copyEarlierValue);
         }
         var reverted = new DeletedKeys.Reverted(
@@ -97,7 +99,7 @@ final class ChangedKeyCollector {
             asBefore++;
         } else if (difference.before() == ABSENT && new KubernetesValue(present.value()).isObject()) {
             createdObjects++;
-        } else if (copier.accepts(present) && mayPutBack(value != difference.after())) {
+        } else if (copier.accepts(present) && mayPutBack(name, value != difference.after())) {
             copier.addReplaced(present);
             if (difference.before() == ABSENT) {
                 deleted++;
@@ -107,26 +109,23 @@ final class ChangedKeyCollector {
         }
     }
 
-    /// The differences that are left are those of absent keys.
-    private void decideAbsent(PastKeys.Source after) throws IOException {
-        var touched = new HashSet<Long>();
-        after.scanLaterChanges(selection, key -> {
-            var name = KeyNameSet.hash(key);
-            if (differences.containsKey(name)) {
-                touched.add(name);
-            }
-        });
-
-        differences.forEach((name, difference) -> {
-            if (difference.before() == ABSENT) {
-                asBefore++;
-            } else if (mayPutBack(difference.after() != ABSENT || touched.contains(name))) {
-                returning.add(name);
-            }
-        });
+    private void noteLaterDeletion(String key) {
+        var name = KeyNameSet.hash(key);
+        if (differences.containsKey(name)) {
+            deletedLater.add(name);
+        }
     }
 
-    private boolean mayPutBack(boolean hasChangedAgain) {
+    private void decideAbsent(long name, Difference difference) {
+        if (difference.before() == ABSENT) {
+            asBefore++;
+        } else if (mayPutBack(name, difference.after() != ABSENT)) {
+            returning.add(name);
+        }
+    }
+
+    private boolean mayPutBack(long name, boolean hasOtherValue) {
+        var hasChangedAgain = hasOtherValue || deletedLater.contains(name);
         changedAgain += hasChangedAgain ? 1 : 0;
         return !hasChangedAgain || request.includesChanged();
     }
@@ -144,9 +143,10 @@ final class ChangedKeyCollector {
         }
     }
 
-    /// It is never [#ABSENT].
+    /// It is never [#ABSENT]. The same value with a lease is another one.
     private static long hashValue(KeyValueFields stored) {
         var digest = Sha256.newDigest();
+        digest.update((byte) (stored.lease() == 0 ? 0 : 1));
         digest.update(stored.value().duplicate());
         return ByteBuffer.wrap(digest.digest()).getLong() | 1;
     }

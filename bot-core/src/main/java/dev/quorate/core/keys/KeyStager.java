@@ -3,7 +3,6 @@ package dev.quorate.core.keys;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.plan.Action;
@@ -12,7 +11,6 @@ import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,17 +60,23 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
     /// Copies what it takes to undo the changes between two moments, which must be in their order.
     public Staged stage(RevertRequest request) throws IOException {
         try {
-            return keepIfOnlyInHistory(readExactly(request, request.from(), before -> {
+            return keepIfOnlyInHistory(past.read(request.from(), before -> {
                 if (request.to().isEmpty()) {
                     var now = new HistoryKeySource(etcd, etcd.readRevision());
                     return stage(
                             request, before, new PastKeys(now.revision(), Optional.empty(), "", List.of(), now), now);
                 }
-                return readExactly(request, request.to().get(), after -> stage(request, before, after));
+                return past.read(request.to().get(), after -> stage(request, before, after));
             }));
         } catch (KeysUnavailable e) {
             var before = kept.open(KeyFile.Change::written).orElseThrow(() -> e);
-            return stage(request, before, kept.open(KeyFile.Change::replaced).orElseThrow(() -> e));
+            var after = kept.open(KeyFile.Change::replaced).orElseThrow(() -> e);
+            return stage(
+                    request,
+                    before,
+                    after.withWarnings(
+                            List.of("WARNING: etcd has compacted these changes. My copy has only those that the same"
+                                    + " request found earlier.")));
         }
     }
 
@@ -93,20 +97,6 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
                     state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replaced)),
                     state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::written)));
         }
-    }
-
-    /// An older snapshot cannot stand in for a revision, because other changes would be undone too.
-    private Staged readExactly(RevertRequest request, String when, PastKeys.Reading<Staged> reading)
-            throws IOException {
-        return past.read(when, keys -> {
-            if (RestorePoint.parse(when, Instant.EPOCH).orElse(null) instanceof RestorePoint.AtRevision(var revision)
-                    && revision != keys.revision()) {
-                throw new KeysUnavailable(
-                        "etcd has compacted revision " + revision + ", and no change log and no snapshot has it.",
-                        BotCommand.changes(request.keys()) + " lists the changes that I can still undo.");
-            }
-            return reading.read(keys);
-        });
     }
 
     private Staged stage(RevertRequest request, PastKeys before, PastKeys after) throws IOException {

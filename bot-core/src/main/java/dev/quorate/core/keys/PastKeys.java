@@ -37,8 +37,8 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
             });
         }
 
-        /// Names the selected keys that were written or deleted afterwards, as far as this source knows.
-        default void scanLaterChanges(KeySelection selection, Consumer<String> changed) throws IOException {}
+        /// Names the selected keys that were deleted afterwards, as far as this source knows.
+        default void scanLaterDeletions(KeySelection selection, Consumer<String> deleted) throws IOException {}
     }
 
     public interface Collector {

@@ -77,6 +77,7 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
                     new SnapshotProvider.KeyRequest(
                             wanted.keys(),
                             words,
+                            isRevert,
                             health.id(),
                             etcd,
                             time -> watch.findRevisionAt(seen.name(), time),
@@ -125,19 +126,18 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
                     : snapshots
                             .summarizeHistory(seen.name(), keys.pattern(), kinds)
                             .summary();
-            var newer = summary.entries().ranked().stream()
-                    .filter(entry ->
-                            entry.previous() > keys.revision() && entry.undo().hasCommand() && !entry.isBusy())
+            var open = summary.entries().ranked().stream()
+                    .filter(entry -> entry.undo().hasCommand() && !entry.isBusy())
                     .toList();
-            if (newer.isEmpty()) {
+            if (open.stream().noneMatch(entry -> entry.previous() > keys.revision())) {
                 return keys;
             }
-            var span = newer.getFirst().span();
-            var command = newer.getFirst()
+            var span = open.getFirst().span();
+            var command = open.getFirst()
                     .toRequest(keys.pattern(), Long.toString(span.before()), Optional.of(Long.toString(span.last())))
                     .command();
             return keys.withWarning("WARNING: `latest` is my newest snapshot, and I have newer values of these keys. "
-                    + (newer.size() == 1
+                    + (open.size() == 1
                             ? "To get those, ask " + command + " instead."
                             : changes + " prints the commands for those."));
         } catch (IOException _) {

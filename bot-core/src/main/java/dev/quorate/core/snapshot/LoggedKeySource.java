@@ -42,12 +42,12 @@ record LoggedKeySource(
     }
 
     @Override
-    public void scanLaterChanges(KeySelection selection, Consumer<String> changed) throws IOException {
+    public void scanLaterDeletions(KeySelection selection, Consumer<String> deleted) throws IOException {
         var changes = reading.supply(stretch, revision, stretch.end().revision());
         for (var next = changes.next(); next.isPresent(); next = changes.next()) {
             var key = KeyValueFields.of(next.get().stored()).name();
-            if (selection.matches(key)) {
-                changed.accept(key);
+            if (next.get().isDeletion() && selection.matches(key)) {
+                deleted.accept(key);
             }
         }
     }

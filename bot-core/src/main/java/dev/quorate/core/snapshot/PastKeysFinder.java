@@ -12,6 +12,7 @@ import dev.quorate.core.keys.KeysUnavailable;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,9 @@ record PastKeysFinder(
         var history = openHistory(point);
         if (history.isPresent()) {
             try {
+                // The reading may open a second moment, which must not be blamed for a compaction of this one.
+                var _ = request.etcd()
+                        .read(KeyRange.of(request.keys()).from(), history.get().revision());
                 return reading.read(history.get());
             } catch (KeyValueReader.Compacted _) {
                 // A snapshot may still have the keys.
@@ -75,8 +79,8 @@ record PastKeysFinder(
                     problem + "I cannot read the keys of " + point.describe()
                             + ". No change log and no snapshot has them, and "
                             + (history.isPresent() ? "etcd has compacted them." : "etcd's own history has no times."),
-                    BotCommand.changes(request.keys()) + " lists the deletions that I can still see, each with its"
-                            + " revision. To use a snapshot of your own, copy it into "
+                    BotCommand.changes(request.keys()) + " lists the changes that I can still see, each with its"
+                            + " command. To use a snapshot of your own, copy it into "
                             + index.ports().folder().path() + ", and ask again with its name.");
         }
         return reading.read(snapshot.get());
@@ -129,6 +133,16 @@ record PastKeysFinder(
                 .findFirst();
         if (earlier.isEmpty()) {
             return Optional.empty();
+        }
+        if (request.isExact() && earlier.get().revision() != revision) {
+            throw new KeysUnavailable(
+                    problem + "I no longer have the keys of " + point.describe()
+                            + ". Before that, I have only the snapshot `"
+                            + earlier.get().fileName() + "` of "
+                            + Utc.day(earlier.get().at()) + ".",
+                    BotCommand.changes(request.keys())
+                            + " lists the changes that I can still undo. If you name that snapshot instead, I also"
+                            + " undo all that happened in between.");
         }
         var warning = "WARNING: " + problem + "You asked for " + point.describe() + ", but I have only the snapshot of "
                 + Utc.day(earlier.get().at()) + ". Keys come back with the values that they had then, also those that"

@@ -75,12 +75,14 @@ public interface SnapshotProvider {
     }
 
     /// - `words`: a text that is equal for equal requests
+    /// - `isExact`: no older snapshot may stand in for a moment, because other changes would be undone too
     /// - `cluster`: the id of the cluster that `etcd` is connected to
     /// - `revisionAt`: the last revision that the watch has noted by a time
     /// - `progress`: is told if the work may take long
     record KeyRequest(
             KeyPattern keys,
             String words,
+            boolean isExact,
             ClusterId cluster,
             KeyValueReader etcd,
             Function<Instant, Optional<ChangeLogState.Position>> revisionAt,

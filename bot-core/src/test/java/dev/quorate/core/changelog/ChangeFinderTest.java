@@ -282,7 +282,7 @@ final class ChangeFinderTest {
     }
 
     @Test
-    void heartbeats_push_out_no_overwrite_and_are_listed_once() throws IOException {
+    void heartbeats_push_out_no_overwrite_and_come_last() throws IOException {
         prepare("/pg/main/config", "/pg/main/status");
         put("/pg/main/config", "wrong", 0);
         for (var beat = 0; beat < 50; beat++) {
@@ -290,8 +290,12 @@ final class ChangeFinderTest {
             put("/pg/main/status", "beat " + beat, 0);
         }
 
-        assertThat(listUndos("/pg/"))
-                .containsExactly("/pg/main/status from 1050 to 1051", "/pg/main/config from 1000 to 1001");
+        assertThat(summarize("/pg/", ChangeKind.ALL).entries().ranked())
+                .extracting(ChangeFinderTest::describeUndo)
+                .containsExactly(
+                        "/pg/main/config from 1000 to 1001",
+                        "/pg/main/status from 1050 to 1051",
+                        "/pg/main/status from 1001 to 1002 including changed");
         assertThat(listUndos("/pg/main/status")).hasSizeGreaterThan(4);
     }
 
@@ -328,5 +332,37 @@ final class ChangeFinderTest {
         put("/app/config/pet", "{\"kind\":\"dog\"}", 0);
 
         assertThat(listUndos("*")).containsExactly("/app/config/pet from 1001 to 1002", "FOR_KUBECTL");
+    }
+
+    @Test
+    void overwrites_do_not_grow_over_a_busy_key_or_one_that_was_deleted_and_created() throws IOException {
+        prepare("/a/c/1", "/a/c/2", "/a/c/3", "/a/c/4", "/a/c/count");
+        IntStream.range(0, 6).forEach(count -> put("/a/c/count", "at " + count, 0));
+        now = now.plusSeconds(5);
+        put("/a/c/1", "wrong", 0);
+        put("/a/c/count", "at 6", 0);
+        put("/a/c/2", "wrong", 0);
+        delete("/a/c/3");
+        put("/a/c/3", "meant", 0);
+        put("/a/c/4", "wrong", 0);
+
+        var entries = summarize("/a/", ChangeKind.ALL).entries();
+        assertThat(entries.ranked()).allMatch(entry -> entry.count() == 1);
+        assertThat(entries.burst()).isEmpty();
+    }
+
+    @Test
+    void a_key_that_was_created_again_or_has_expired_with_a_wrong_lease_has_changed_again() throws IOException {
+        prepare("/a/b/plain");
+        put("/a/c/flag", "on", 0);
+        put("/a/b/plain", "old", 7);
+        to = Optional.of(now);
+        delete("/a/c/flag", "/a/b/plain");
+        put("/a/c/flag", "on", 0);
+
+        assertThat(listUndos("/a/"))
+                .containsExactly(
+                        "/a/b/plain from 1001 to 1002 including changed",
+                        "/a/c/flag from 1000 to 1001 including changed");
     }
 }

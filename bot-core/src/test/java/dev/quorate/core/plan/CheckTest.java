@@ -651,6 +651,7 @@ class CheckTest {
                 row("room for keys", new KeyCheck.KeysFitQuota(1000), Scene.of(3), "holds", "has room"),
                 row("too many keys", new KeyCheck.KeysFitQuota(1L << 30), Scene.of(3), "never", "need up to 2.0 GiB"),
                 row("keys unconfirmed", new KeyCheck.KeysWritten(), Scene.of(3), "not", "may still be missing"),
+                row("revert unconfirmed", new KeyCheck.KeysReverted(), Scene.of(3), "not", "may not be changed"),
                 row("removal unconfirmed", new KeyCheck.KeysRemoved(), Scene.of(3), "not", "may still be there"),
                 row("caught up", new SpaceCheck.Replayed(Scene.peer(2)), Scene.of(3), "holds", "has caught up"),
                 row(

@@ -179,7 +179,7 @@ final class RevertKeysTest extends ServedKeysFixture {
         var commands = findCommands(say("alice", "the keys under /shop/ are gone"));
         assertThat(commands).hasSize(2);
         assertThat(say("alice", "revert keys /shop/ from " + (before + 3) + " to " + (before + 4)))
-                .doesNotContain("approve ");
+                .contains("I have only the snapshot");
         runFirstCommand(commands.getLast());
         assertThat(read("/shop/")).containsOnlyKeys("/shop/0", "/shop/1");
         assertThat(findCommands(say("alice", "changes /shop/ 7d only deleted"))).containsExactly(commands.getFirst());
@@ -258,5 +258,18 @@ final class RevertKeysTest extends ServedKeysFixture {
         assertThat(say("alice", request))
                 .contains(
                         "1 object is encrypted with a key", "1 other Service now has", "The volume of 1 claim is gone");
+    }
+
+    @Test
+    void a_snapshot_serves_for_the_earlier_state_while_the_history_has_the_later_one() throws Exception {
+        startEtcd();
+        var before = put("/shop/", 1);
+        startBot("");
+        approve(say("alice", "save snapshot"));
+        client.put("/shop/0", "wrong");
+        client.compact(before + 1);
+
+        runFirstCommand("revert keys /shop/0 from " + before + " to " + (before + 1));
+        assertThat(read("/shop/")).containsEntry("/shop/0", SECRET + 0);
     }
 }

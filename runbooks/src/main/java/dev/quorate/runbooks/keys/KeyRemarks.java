@@ -36,7 +36,7 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                         "WHEN",
                         "revision " + keys.revision(),
                         "END",
-                        Long.toString(reverted.last()))))
+                        reverted.last() > keys.revision() ? Long.toString(reverted.last()) : "the end of my copy")))
                 .orElse(start + "revision " + keys.revision());
     }
 

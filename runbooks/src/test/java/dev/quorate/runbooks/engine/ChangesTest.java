@@ -140,6 +140,7 @@ final class ChangesTest {
         "changes 03:00 CET,02:00:00 UTC to 02:11:40",
         "changes /a/ 03:00+01:00,02:00:00 UTC to 02:11:40",
         "changes /a/ 03:00-03:10 CET only deleted,02:00:00 UTC to 02:10:00",
+        "changes 2026-11-21T21:00:00-05:00,02:00:00 UTC to 02:11:40",
         "changes /a/ 9pm EST,02:00:00 UTC to 02:11:40",
         "changes yesterday 14:00 to 14:10,2026-11-21 14:00:00 UTC to 14:10:00",
         "changes yesterday,2026-11-21 00:00:00 UTC to 2026-11-22 00:00:00",

@@ -67,7 +67,10 @@ final class KeyRequestsTest {
         preview revert keys /a/ since 30 minutes ago                 | /a/ from 2026-11-22T01:41:40Z
         revert keys /a/ from yesterday 14:00 to 14:10 CET            | /a/ from 2026-11-21T13:00:00Z to 2026-11-21T13:10:00Z
         revert keys /a/ from a_1.db to a_2.db including changed      | /a/ from a_1.db to a_2.db including changed
-        revert keys of plan 7F3A                                     | * from plan-7f3a
+                    revert keys /a/ from 4711 to 5 minutes ago                   | /a/ from 4711 to 2026-11-22T02:06:40Z
+            revert keys /a/ from 2pm to 3pm CET yesterday                | /a/ from 2026-11-21T13:00:00Z to 2026-11-21T14:00:00Z
+            revert keys /a/ from 2026-11-21T15:25:00-05:00 to now        | /a/ from 2026-11-21T20:25:00Z
+            revert keys of plan 7F3A                                      | * from plan-7f3a
         """)
     void a_revert_is_read_as_it_was_meant(String line, String meant) {
         var parsed = (ParsedCommand.PlanRequest) new Grammar(Runbooks.all()).parse(line);
@@ -84,6 +87,12 @@ final class KeyRequestsTest {
                 "from 5 only new",
                 "from 14:00 IST",
                 "from 5 6",
+                "from 2 to 3pm",
+                "between 30 and 20 minutes ago",
+                "from 2 months 3 days ago",
+                "from yesterday 23:50 to 00:10",
+                "from 2:00 to 2:10pm",
+                "from 03:00-03:10",
                 "to 2 nights ago"
             })
     void a_revert_with_a_word_too_many_is_refused_without_a_guess(String rest) {
