@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.FormField;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.plan.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,13 +67,21 @@ final class CommandsPageTest {
     }
 
     private static String filled(CommandForm commandForm) {
-        return commandForm.toCommandText(commandForm.fields().stream()
-                .collect(Collectors.toMap(
-                        field -> field.name(),
-                        field -> field.kind() == Phrase.Kind.COMMAND
-                                ? "save snapshot"
-                                : field.kind() == Phrase.Kind.TIME || field.kind() == Phrase.Kind.PERIOD
-                                        ? "2h"
-                                        : field.kind() == Phrase.Kind.STEP ? "3" : "7f3a91c2")));
+        return commandForm.toCommandText(
+                commandForm.fields().stream().collect(Collectors.toMap(FormField::name, CommandsPageTest::example)));
+    }
+
+    private static String example(FormField field) {
+        return switch (field.name()) {
+            case "only" -> "deleted";
+            case "including" -> "changed";
+            default ->
+                switch (field.kind()) {
+                    case COMMAND -> "save snapshot";
+                    case TIME, PERIOD -> "2h";
+                    case STEP -> "3";
+                    default -> "7f3a";
+                };
+        };
     }
 }

@@ -20,6 +20,11 @@ record PlanDuration(Duration least, Duration most) {
     private static final double FASTEST_BYTES_PER_SECOND = 300e6;
     private static final double SLOWEST_BYTES_PER_SECOND = 30e6;
 
+    /// Ordinary keys go in batches, and Kubernetes objects one by one.
+    private static final double MOST_KEYS_PER_SECOND = 10_000;
+
+    private static final double FEWEST_KEYS_PER_SECOND = 50;
+
     static PlanDuration estimate(Plan plan, long databaseBytes) {
         var transfer = ofSeconds(databaseBytes / FASTEST_BYTES_PER_SECOND, databaseBytes / SLOWEST_BYTES_PER_SECOND);
         var total = ofSeconds(0, 0);
@@ -34,6 +39,12 @@ record PlanDuration(Duration least, Duration most) {
             if (isStaticPod && !(step.effects().etcd() instanceof Effects.Lifecycle.Untouched)) {
                 total = total.plus(START_OR_STOP_OF_POD);
             }
+            var keys = step.action()
+                    .as(Action.RestoreKeys.class)
+                    .map(Action.RestoreKeys::keys)
+                    .or(() -> step.action().as(Action.RevertKeys.class).map(Action.RevertKeys::keys))
+                    .orElse(0);
+            total = total.plus(ofSeconds(keys / MOST_KEYS_PER_SECOND, keys / FEWEST_KEYS_PER_SECOND));
             var pause = step.action()
                     .as(Action.Defragment.class)
                     .map(defragment -> Duration.ofMillis(defragment.foretoldMillis()))

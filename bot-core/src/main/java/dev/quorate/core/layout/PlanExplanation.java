@@ -273,7 +273,10 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             }
             sentences.add(new PlanRiskText(plan).describeIrreversible());
         }
-        sentences.add("A run that has finished cannot be rolled back.");
+        sentences.add(
+                plan.typedRemarks().has(Remark.Kind.REVERTIBLE)
+                        ? "For a day after the run has finished, `revert keys` can undo it with a new plan."
+                        : "A run that has finished cannot be rolled back.");
         return sentences;
     }
 

@@ -107,7 +107,8 @@ record PlanRiskText(Plan plan) {
             return Optional.empty();
         }
         if (plan.actions(Action.RevertKeys.class).findAny().isPresent()) {
-            return Optional.of("Clients see each change at once. No later write is lost, and no member stops.");
+            return Optional.of(
+                    "Clients see each change at once. No write after this card is lost, and no member stops.");
         }
         if (plan.restoresKeys()) {
             return Optional.of(
