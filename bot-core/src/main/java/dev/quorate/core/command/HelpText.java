@@ -38,7 +38,8 @@ record HelpText(List<CommandDefinition> commands) {
         return addLegend(shown.stream().map(command -> toLine(command, width)).toList(), shown);
     }
 
-    /// The list must fit one message of Discord, so its summaries are not lined up.
+    /// The list must fit one message of Discord, so its summaries are not lined up, and three or more
+    /// optional parts are left to the help for their command.
     private String listBySubject() {
         var bySubject = commands.stream().collect(Collectors.groupingBy(CommandDefinition::helpHeading));
         var lines = new ArrayList<String>();
@@ -46,11 +47,15 @@ record HelpText(List<CommandDefinition> commands) {
             var own = bySubject.get(subject);
             if (own != null) {
                 lines.add(subject + ":");
-                own.forEach(command -> lines.add(toLine(command, 1)));
+                own.forEach(command -> lines.add(toShortUsage(command) + "  " + command.summary()));
                 lines.add("");
             }
         }
         return addLegend(lines, commands);
+    }
+
+    private static String toShortUsage(CommandDefinition command) {
+        return command.phrase().usage().replaceFirst("(?: \\[[^\\]]+]){3,}$", " ...");
     }
 
     private static String toLine(CommandDefinition command, int width) {
@@ -61,11 +66,10 @@ record HelpText(List<CommandDefinition> commands) {
     private static String addLegend(List<String> list, List<CommandDefinition> shown) {
         var lines = new ArrayList<>(list);
         if (shown.stream().anyMatch(command -> command.phrase().usage().matches(".*\\bX\\b.*"))) {
-            lines.add("X is an IP address, a host name, a member's name or its hex id.");
+            lines.add("X is a member's address, host name, name or hex id.");
         }
         if (shown.stream().anyMatch(CommandDefinition::isPlan)) {
-            lines.add("Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
-                    + " why.");
+            lines.add("Add `on CLUSTER` to choose a cluster, and `because REASON` to say why.");
         }
         return String.join("\n", lines);
     }

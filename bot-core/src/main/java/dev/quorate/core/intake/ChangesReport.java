@@ -126,7 +126,7 @@ public record ChangesReport(
             }
             if (!found.isEmpty() && !hasAnswer) {
                 rows.clear();
-                rows.add(Row.headline("My snapshots of " + cluster + " show changes of " + wanted() + "."));
+                rows.add(Row.headline("My snapshots of " + cluster + " show changes of " + wanted().word() + "."));
             }
             rows.addAll(found);
             return result.oldest()
@@ -205,7 +205,7 @@ public record ChangesReport(
                 .mapToLong(ChangeSummary.Prefix::written)
                 .sum();
         var found = question.keys().isPresent()
-                ? entries + " of " + wanted()
+                ? entries + " of " + wanted().word()
                 : entries + " and " + Amounts.count(writes, "write");
         return Row.headline("I found " + found + " in " + cluster + when + ".");
     }
@@ -283,7 +283,11 @@ public record ChangesReport(
             from = new RestorePoint.AtTime(span.at().minusMillis(1));
             to = new RestorePoint.AtTime(span.end());
         }
-        var source = hasLog() && spans == 0 ? ", before my oldest snapshot, so only etcd's history may have it" : "";
+        // What is known of the spans lags a moment behind the log.
+        var isTooOld = spans == 0
+                && log().spans().stream()
+                        .anyMatch(one -> span.before() < one.first().revision());
+        var source = isTooOld ? ", before my oldest snapshot, so only etcd's history may have it" : "";
         return toRows(when + source, entry, from.word(), Optional.of(to.word()));
     }
 

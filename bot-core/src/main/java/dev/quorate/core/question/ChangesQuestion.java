@@ -65,7 +65,7 @@ public record ChangesQuestion(
 
     @Override
     public String summary() {
-        return "what has happened to keys, and how to undo it";
+        return "changed keys, and their undo";
     }
 
     @Override

@@ -139,13 +139,9 @@ final class AlmostCommandsTest {
                 .containsSequence(
                         "replace member X                   replace a failed member",
                         "recover cluster from X [lost Y,Z]  after a disaster")
-                .endsWith(
-                        "Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
-                                + " why.");
-        assertThat(GRAMMAR.help("replace").lines())
-                .contains("X is an IP address, a host name, a member's name or its hex id.");
-        assertThat(GRAMMAR.help("all").lines())
-                .contains("X is an IP address, a host name, a member's name or its hex id.");
+                .endsWith("Add `on CLUSTER` to choose a cluster, and `because REASON` to say" + " why.");
+        assertThat(GRAMMAR.help("replace").lines()).contains("X is a member's address, host name, name or hex id.");
+        assertThat(GRAMMAR.help("all").lines()).contains("X is a member's address, host name, name or hex id.");
         assertThat(GRAMMAR.help("health").lines()).hasSize(1);
     }
 

@@ -16,7 +16,7 @@ public final class RevertKeys extends BuiltInRunbook {
                 "revert-keys",
                 "revert keys PREFIX:KEYS from WHEN:SNAPSHOT [to END:SNAPSHOT] [only KIND:NAME] [including"
                         + " changed:NAME]",
-                "undo wrong writes and deletions");
+                "undo wrong writes");
     }
 
     @Override
