@@ -12,10 +12,10 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Changes that a person would see as one, while they are collected. The group follows its keys through the later
 /// changes, and so can tell in the end whether its undo would still do anything.
@@ -42,7 +42,7 @@ final class ChangeGroup {
             long revision,
             Optional<ChangeEntry.Undo> obstacle) {}
 
-    private final long[] counts = new long[ChangeKind.values().length];
+    private final Map<ChangeKind, Long> counts = new EnumMap<>(ChangeKind.class);
     private final List<KeyPattern> names = new ArrayList<>();
     private final List<Change> followed = new ArrayList<>();
     private KeyPattern keys;
@@ -85,7 +85,7 @@ final class ChangeGroup {
     /// A group is listed if any of its keys is wanted.
     void add(String key, Change change, Instant now, boolean isKeyWanted) {
         isWanted |= isKeyWanted;
-        counts[change.kind().ordinal()]++;
+        counts.merge(change.kind(), 1L, Long::sum);
         keys = keys.equals(toPattern(key)) || isContainer(key) ? keys : findCommonPrefix(keys, toPattern(key));
         addName(toPattern(key));
         follow(change, count());
@@ -108,7 +108,7 @@ final class ChangeGroup {
         for (var change : next.followed) {
             follow(change, ++count);
         }
-        Arrays.setAll(counts, kind -> counts[kind] + next.counts[kind]);
+        next.counts.forEach((kind, more) -> counts.merge(kind, more, Long::sum));
         next.names.forEach(this::addName);
         isWanted |= next.isWanted;
         keys = findCommonPrefix(keys, next.keys);
@@ -187,13 +187,11 @@ final class ChangeGroup {
     }
 
     Set<ChangeKind> kinds() {
-        return Stream.of(ChangeKind.values())
-                .filter(kind -> counts[kind.ordinal()] > 0)
-                .collect(Collectors.toSet());
+        return Set.copyOf(counts.keySet());
     }
 
     long count() {
-        return Arrays.stream(counts).sum();
+        return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
     Instant at() {
@@ -219,10 +217,9 @@ final class ChangeGroup {
     }
 
     ChangeEntry toEntry(boolean isBusy) {
-        var byKind = new EnumMap<ChangeKind, Long>(ChangeKind.class);
-        kinds().forEach(kind -> byKind.put(kind, counts[kind.ordinal()]));
+
         var span = new ChangeEntry.Span(before, last, at, end, revisions == last - before);
-        return new ChangeEntry(span, byKind, keys, names, previous, judge(), isBusy);
+        return new ChangeEntry(span, Map.copyOf(counts), keys, List.copyOf(names), previous, judge(), isBusy);
     }
 
     private ChangeEntry.Undo judge() {
