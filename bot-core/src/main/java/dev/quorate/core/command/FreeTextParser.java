@@ -92,7 +92,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         if (leadingCommand.filter(FreeTextParser::takesMoment).isPresent()
                 && parsed instanceof ParsedCommand.NotUnderstood no
                 && no.refusal().code() == RefusalCode.INVALID_ARGUMENT
-                && (lower(text).contains(" from ") || lower(text).matches("(?s)revert .* (?:to|between|since) \\d.*"))) {
+                && (lower(text).contains(" from ")
+                        || lower(text).matches("(?s)revert .* (?:to|between|since) \\d.*"))) {
             // The refusal says how to write the time, which a guess would drop.
             return parsed;
         }
