@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// Finds out what Kubernetes will make of the objects that a plan writes past its API server.
 final class KubernetesInspector {
 
-    /// Each object takes a transaction. This is less than the rate in docs/measurements.md, to allow for a slower disk.
+    /// Each object takes a transaction. This lies between the two rates in docs/measurements.md.
     private static final int OBJECTS_PER_SECOND = 100;
 
     /// So many live objects are searched for one encryption key.
@@ -159,7 +159,7 @@ final class KubernetesInspector {
         var time = Duration.ofSeconds(objects / OBJECTS_PER_SECOND);
         if (time.toSeconds() >= 10) {
             warnings.add("The run takes about " + Amounts.roughly(time)
-                    + ", because each object gets its own revision, as Kubernetes' watchers need.");
+                    + ", and three times as long on a busy cluster. Each object needs its own revision.");
         }
         return warnings;
     }
