@@ -1,6 +1,8 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.command.DurationParser;
+import dev.quorate.core.command.MomentWords;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
@@ -51,12 +53,17 @@ public record RecordListCommand(Arguments given, Clock clock, CommandOutput stre
         if (ambiguity.isPresent()) {
             throw given.usageError("--since " + ambiguity.get() + ".");
         }
+        var moment = MomentWords.toWord(text).flatMap(word -> RestorePoint.parse(word, clock.now()));
+        if (moment.orElse(null) instanceof RestorePoint.AtTime(var time)) {
+            return time;
+        }
         try {
             return DurationParser.parse(text)
                     .map(ago -> clock.now().minus(ago))
                     .orElseGet(() -> Instant.parse(text.contains(":") ? text : text + "T00:00:00Z"));
         } catch (DateTimeParseException _) {
-            throw given.usageError("--since must look like 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z.");
+            throw given.usageError(
+                    "--since must look like 30m, 12h, 7d, 2026-12-01, 'yesterday 14:00' or '15:25 CET'.");
         }
     }
 }

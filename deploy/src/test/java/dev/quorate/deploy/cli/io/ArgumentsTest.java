@@ -136,6 +136,10 @@ final class ArgumentsTest {
     void runs_are_filtered_by_time_cluster_and_number() {
         assertThat(((RecordListCommand) parse("record list")).parseFilter())
                 .isEqualTo(new RunList.Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE));
+        assertThat(((RecordListCommand) parse("record list --since 2026-12-01T15:25CET"))
+                        .parseFilter()
+                        .since())
+                .isEqualTo("2026-12-01T14:25:00Z");
         assertThat(((RecordListCommand) parse("record list --since 2026-12-01 --cluster eu --limit 2")).parseFilter())
                 .isEqualTo(new RunList.Filter(Instant.parse("2026-12-01T00:00:00Z"), Optional.of("eu"), 2));
     }
