@@ -21,6 +21,7 @@ enum Occasion {
     RESTORE,
     RESTORE_LOST,
     RESTORE_KEYS,
+    REVERT_KEYS,
     RESTART,
     RESTART_ALL,
     SAVE,
@@ -95,6 +96,14 @@ enum Occasion {
                 site.attachKeyFolder();
                 yield "restore keys /shop/ from " + revision;
             }
+            case REVERT_KEYS -> {
+                var revision = site.cluster.values().create(KEYS);
+                site.cluster.values().delete(List.of(KEYS.getFirst()));
+                List.of(KEYS.getLast(), "/shop/new")
+                        .forEach(key -> site.cluster.values().put(key, "wrong"));
+                site.attachKeyFolder();
+                yield "revert keys /shop/ from " + revision;
+            }
             case RESTART -> "restart member " + target;
             case RESTART_ALL -> "restart members";
             case SAVE -> "save snapshot";
@@ -160,7 +169,7 @@ enum Occasion {
             case RESTART -> site.isRestarted(site.target);
             case RESTART_ALL, RESTORE -> site.members().allMatch(site::isRestarted);
             case REMOVE, MOVE, STOP -> site.machines.pid(site.target) == 0;
-            case RESTORE_KEYS -> site.cluster.values().list().equals(KEYS);
+            case RESTORE_KEYS, REVERT_KEYS -> site.cluster.values().list().equals(KEYS);
             case SAVE -> !site.cluster.listSnapshots().isEmpty();
             case DEFRAGMENT -> !site.machines.hasFreePages(site.target);
             case DEFRAGMENT_ALL -> site.members().noneMatch(site.machines::hasFreePages);

@@ -1,7 +1,9 @@
 package dev.quorate.runbooks.shapes;
 
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.core.rehearsal.ClusterShape;
 import dev.quorate.core.rehearsal.Sabotage;
 import dev.quorate.core.run.RunProgress;
@@ -39,7 +41,8 @@ record Outcome(
             }
             var doneBy =
                     isDone(end) ? Optional.of(site.bot.newestRun().plan().ask().runbook()) : Optional.<String>empty();
-            return new Outcome(row, sabotage, doneBy, judge(site, sabotage, end), listChances(row, site), end.text());
+            return new Outcome(
+                    row, sabotage, doneBy, judge(row, site, sabotage, end), listChances(row, site), end.text());
         } catch (InterruptedException | RuntimeException e) {
             throw new AssertionError(row + ", " + sabotage, e);
         }
@@ -73,7 +76,7 @@ record Outcome(
         return end instanceof Notice.RunChanged changed && changed.state() == RunState.DONE;
     }
 
-    private static Optional<String> judge(Site site, Sabotage sabotage, Notice end) {
+    private static Optional<String> judge(Row row, Site site, Sabotage sabotage, Notice end) {
         var flaw = isDone(end) ? site.findFlaw() : Optional.<String>empty();
         if (flaw.isPresent()) {
             return Optional.of("done, but " + flaw.get());
@@ -82,13 +85,25 @@ record Outcome(
             return findMissingProof(site.bot.newestRun());
         }
         if (sabotage.equals(Sabotage.NONE)) {
-            return end instanceof Notice.Refused ? Optional.empty() : Optional.of("neither refused nor done");
+            return end instanceof Notice.Refused || hasFoundOldRelease(row, site)
+                    ? Optional.empty()
+                    : Optional.of("neither refused nor done");
         }
         if (!site.ports.hasHit()) {
             return Optional.of("the sabotage has missed its moment");
         }
         var changes = site.ports.listChangesAfterLoss();
         return changes.isEmpty() ? Optional.empty() : Optional.of("went on after the loss with " + changes);
+    }
+
+    /// If nothing else shows the version, only the reading of a volume finds a release without learners. A recovery
+    /// must then halt at that step, which comes before any change of data.
+    private static boolean hasFoundOldRelease(Row row, Site site) {
+        var run = site.bot.newestRun();
+        return row.get(ClusterShape.Omission.class) == ClusterShape.Omission.NO_VERSION
+                && !row.get(Version.class).hasLearners()
+                && run.state() == RunState.NEEDS_PERSON
+                && run.plan().step(run.mark().step()).after() instanceof VolumeCheck.UsableSource;
     }
 
     private static Optional<String> findMissingProof(RunProgress run) {
