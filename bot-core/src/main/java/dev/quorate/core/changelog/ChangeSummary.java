@@ -40,8 +40,6 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
     /// - `burst`: the last changes of several entries that followed each other closely, as those of a script do
     public record Entries(List<ChangeEntry> ranked, long count, Optional<ChangeEntry> burst) {
 
-        public static final Entries NONE = new Entries(List.of(), 0, Optional.empty());
-
         /// Returns the largest deletion, joined with those of other kinds of objects in its namespace.
         ///
         /// Restored one prefix at a time, the objects without their owners would be collected again.

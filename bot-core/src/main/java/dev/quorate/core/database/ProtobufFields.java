@@ -94,6 +94,12 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
         message.writeBytes(value);
     }
 
+    public static void writeBytes(ByteArrayOutputStream message, int field, ByteBuffer value) {
+        var bytes = new byte[value.remaining()];
+        value.duplicate().get(bytes);
+        writeBytes(message, field, bytes);
+    }
+
     /// Writes seven bits per byte, lowest first. A set high bit means that more bytes follow.
     private static void writeVarint(ByteArrayOutputStream message, long value) {
         var rest = value;

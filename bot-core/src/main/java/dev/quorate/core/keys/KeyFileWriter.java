@@ -12,7 +12,6 @@ import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -58,23 +57,17 @@ final class KeyFileWriter implements Closeable {
             nextCheckAt = bytes + BYTES_BETWEEN_CHECKS;
         }
         var record = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(record, 1, toArray(stored.key()));
+        ProtobufFields.writeBytes(record, 1, stored.key());
         ProtobufFields.writeNumber(record, 2, stored.createRevision());
         if (modRevision != KeyValueWriter.ABSENT) {
             ProtobufFields.writeNumber(record, 3, modRevision);
         }
-        ProtobufFields.writeBytes(record, 5, toArray(stored.value()));
+        ProtobufFields.writeBytes(record, 5, stored.value());
 
         out.writeInt(record.size());
         record.writeTo(out);
 
         bytes += Integer.BYTES + record.size();
-    }
-
-    private static byte[] toArray(ByteBuffer buffer) {
-        var array = new byte[buffer.remaining()];
-        buffer.duplicate().get(array);
-        return array;
     }
 
     DeletedKeys.Copy commit(int keys) throws IOException {

@@ -105,17 +105,11 @@ public final class RehearsalKeysCluster extends RehearsalCluster {
 
     private static ByteBuffer encode(KeyValueFields key) {
         var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, toBytes(key.key()));
+        ProtobufFields.writeBytes(stored, 1, key.key());
         ProtobufFields.writeNumber(stored, 2, key.createRevision());
         ProtobufFields.writeNumber(stored, 3, key.modRevision());
         ProtobufFields.writeNumber(stored, 4, key.version());
-        ProtobufFields.writeBytes(stored, 5, toBytes(key.value()));
+        ProtobufFields.writeBytes(stored, 5, key.value());
         return ByteBuffer.wrap(stored.toByteArray());
-    }
-
-    private static byte[] toBytes(ByteBuffer buffer) {
-        var bytes = new byte[buffer.remaining()];
-        buffer.duplicate().get(bytes);
-        return bytes;
     }
 }

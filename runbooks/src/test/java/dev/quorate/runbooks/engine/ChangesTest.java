@@ -45,8 +45,7 @@ final class ChangesTest {
     private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
     private static final FreeTextParser PARSER =
             new FreeTextParser(GRAMMAR, new KnownNames(List.of(Scene.NAME), List.of(), () -> false));
-    private static final ChangeSummary NOTHING =
-            new ChangeSummary(List.of(), List.of(), ChangeSummary.Entries.NONE, true);
+    private static final ChangeSummary NOTHING = new ChangeSummary(List.of(), List.of(), entries(List.of(), 0), true);
 
     /// A log of the last six hours.
     private record Log(ChangeSummary summary) implements SnapshotProvider {
