@@ -25,19 +25,16 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
 
     /// Equal titles mean equal requests.
     String title() {
-        var start = phrase.head() + " " + keys.pattern().word() + " from ";
+
         if (isUndoOfRun()) {
             return spell(Map.of());
         }
-        return keys.reverted()
-                .map(reverted -> spell(Map.of(
-                        "PREFIX",
-                        keys.pattern().word(),
-                        "WHEN",
-                        "revision " + keys.revision(),
+        var words = new HashMap<>(Map.of("PREFIX", keys.pattern().word(), "WHEN", "revision " + keys.revision()));
+        keys.reverted()
+                .ifPresent(reverted -> words.put(
                         "END",
-                        reverted.last() > keys.revision() ? Long.toString(reverted.last()) : "the end of my copy")))
-                .orElse(start + "revision " + keys.revision());
+                        reverted.last() > keys.revision() ? Long.toString(reverted.last()) : "the end of my copy"));
+        return spell(words);
     }
 
     boolean replacesKeys() {
@@ -103,7 +100,7 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
 
     private String describeEnd() {
         if (!ask.slots().containsKey("END")) {
-            return isUndoOfRun() ? "" : " That undoes the changes of all clients since then.";
+            return isUndoOfRun() ? "" : " That covers all clients, and all the time since.";
         }
         var start = keys.at().orElse(Instant.MIN);
         return Stream.of("WHEN", "END")
@@ -111,7 +108,7 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                 .flatMap(point -> point instanceof RestorePoint.AtTime(var time) ? Stream.of(time) : Stream.empty())
                 .max(Comparator.naturalOrder())
                 .filter(start::isBefore)
-                .map(end -> " That undoes the changes of all clients up to " + Utc.day(end) + ".")
+                .map(end -> " That covers all clients, up to " + Utc.day(end) + ".")
                 .orElse("");
     }
 
@@ -132,7 +129,8 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
     Remedy adviseIfEmpty() {
         return countChangedAgain() > 0
                 ? Remedy.ofCommand(
-                        "To undo the later changes too, say so.", BotCommand.parse(spell(Map.of("changed", "changed"))))
+                        "This command also undoes the later changes.",
+                        BotCommand.parse(spell(Map.of("changed", "changed"))))
                 : Remedy.ofCommand(
                         "See what has happened to these keys, and how to undo it.", BotCommand.changes(keys.pattern()));
     }
