@@ -277,8 +277,7 @@ encrypt_secrets_with() { # NUMBER-OF-A-KEY...: the first one writes
   jq -n '$ARGS.positional | map({name: "key\(.)", secret: (. * 32 | @base64)}) as $keys
     | {apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration",
       resources: [{resources: ["secrets"], providers: [{aescbc: {$keys}}, {identity: {}}]}]}' --args "$@" >"$work/encryption.json"
-  { kill -KILL "$apiserver" && wait "$apiserver"; } 2>/dev/null || true
-  run_apiserver --encryption-provider-config="$work/encryption.json"
+  restart_apiserver --encryption-provider-config="$work/encryption.json"
 }
 
 # ---- The Secret's value

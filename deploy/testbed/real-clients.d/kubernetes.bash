@@ -25,11 +25,15 @@ start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
 }
 
 # Sets `apiserver`.
-# shellcheck disable=SC2120  # another part passes them
 run_apiserver() { # [FLAG...]
   "$kube_apiserver" "${apiserver_flags[@]}" "$@" >"$work/apiserver.log" 2>&1 </dev/null &
   apiserver=$!
   eventually kube /readyz >/dev/null 2>&1 || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
+}
+
+restart_apiserver() { # [FLAG...]
+  { kill -KILL "$apiserver" && wait "$apiserver"; } 2>/dev/null || true
+  run_apiserver "$@"
 }
 
 kube() { # PATH CURL-OPTION...

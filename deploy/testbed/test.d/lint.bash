@@ -73,14 +73,18 @@ lint_changes() { # COMMIT
   fi
 }
 
-# A sourced file that is checked alone cannot know who sets and uses its variables.
+# A sourced file that is checked alone cannot know who sets and uses its variables. So the scripts that name it are
+# checked with it.
 lint_changed_scripts() { # uses the lists of lint_changes
   local code=0
   lines "${scripts[@]}" | check_scripts || code=1
   lines "${sourced[@]}" | check_scripts --exclude=SC2034,SC2154 || code=1
+  scripts_that_name "${sourced[@]}" | check_scripts --check-sourced || code=1
   lines "${pieces[@]}" | check_host_scripts || code=1
   return "$code"
 }
+
+scripts_that_name() { (($# == 0)) || entry_scripts | xargs -d '\n' grep -lF -e "$(lines "$@")" || true; } # FILE...
 
 lines() { (($# == 0)) || printf '%s\n' "$@"; }
 
