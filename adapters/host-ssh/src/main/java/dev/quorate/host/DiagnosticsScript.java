@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
 /// Reads the costly diagnostics of a host in one run of examine.sh, for the unit and files that an observation found.
 record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(DiagnosticsScript.class);
+    private static final int MAX_PEERS = 9;
     private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
@@ -83,7 +84,8 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                 findUser(),
                 listRequiredPaths(),
                 listAdvertisedNames(),
-                listSettingsFiles()));
+                listSettingsFiles(),
+                listPeerNames()));
         arguments.addAll(new TreeSet<>(certificatePaths().values()));
         return ScriptCommand.of(HostScript.EXAMINE, arguments.toArray(String[]::new))
                 .withWalDirectory(walDirectory.orElse(""));
@@ -162,13 +164,24 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     }
 
     private String listAdvertisedNames() {
-        return host.unit().stream()
-                .flatMap(unit -> UnitUrls.of(unit, "ETCD_ADVERTISE_CLIENT_URLS").stream())
-                .map(Url::address)
+        return listNames(
+                host.unit().stream().flatMap(unit -> UnitUrls.of(unit, "ETCD_ADVERTISE_CLIENT_URLS").stream()), 2);
+    }
+
+    private String listPeerNames() {
+        var seats = Stream.of(findSetting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1));
+        return listNames(
+                seats.flatMap(
+                        seat -> Url.parse(seat.substring(seat.indexOf('=') + 1).strip()).stream()),
+                MAX_PEERS);
+    }
+
+    private static String listNames(Stream<Url> urls, int most) {
+        return urls.map(Url::address)
                 .filter(name -> !name.isIpAddress() && !name.isLocal())
                 .map(Address::value)
                 .distinct()
-                .limit(2)
+                .limit(most)
                 .collect(Collectors.joining(" "));
     }
 

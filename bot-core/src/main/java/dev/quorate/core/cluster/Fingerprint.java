@@ -180,7 +180,10 @@ public record Fingerprint(SortedMap<String, String> facts) {
                 switch (seen.owner()) {
                     case HostView.Unit(var unit) -> {
                         var settings = hashSettings(unit).substring(0, 16);
-                        facts.put("unit/" + at, unit.name() + " " + settings);
+                        var hasStray = seen.symptoms().strayPid().isPresent();
+                        facts.put(
+                                "unit/" + at,
+                                hasStray ? "run by a process outside " + unit.name() : unit.name() + " " + settings);
                         // A container counts as starting during its first seconds, although its member may be serving.
                         var serves = unit.container().isPresent() && state.isServingAt(host.address());
                         facts.put("run/" + at, describeRunState(unit, serves));

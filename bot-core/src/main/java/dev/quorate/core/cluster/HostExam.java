@@ -241,7 +241,8 @@ public record HostExam(
                 new HostTimes(
                         ofSetup.timeline.booted(),
                         source.apply(Part.LOG).timeline.ready(),
-                        ofSetup.timeline.files()),
+                        ofSetup.timeline.files(),
+                        ofProcess.timeline.lifecycle()),
                 ofProcess.connections,
                 ofSetup.lookups,
                 source.apply(Part.BOOT).boot,

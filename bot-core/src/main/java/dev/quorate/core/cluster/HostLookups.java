@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 ///
 /// - `paths`: of an etcd that is not up, the files that its start opens and the directories above them
 /// - `hasUser`: whether the unit's user exists
-/// - `unresolved`: the names in its advertised client URLs that the host cannot resolve
+/// - `unresolved`: the names in its advertised client URLs that the host cannot resolve. If its log shows a
+///   failed lookup, also those of its peers
 /// - `settingLines`: where its files set something, in the order in which a later line overrides an earlier one
 /// - `workingDirectory`: the unit's `WorkingDirectory=`
 public record HostLookups(

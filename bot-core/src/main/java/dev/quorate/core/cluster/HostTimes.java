@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -8,11 +9,19 @@ import java.util.Optional;
 ///
 /// - `ready`: when etcd last became ready, if that was searched for beyond the last lines of its log
 /// - `files`: etcd's program, settings, certificates and keys, by path
-public record HostTimes(Optional<Instant> booted, Optional<Instant> ready, Map<String, File> files) {
+/// - `lifecycle`: of a unit that has started lately, the lines of the last half hour in which etcd became ready, and
+///   those of systemd; the oldest first
+public record HostTimes(
+        Optional<Instant> booted, Optional<Instant> ready, Map<String, File> files, List<LogLine> lifecycle) {
     public static final HostTimes UNKNOWN = new HostTimes(Optional.empty(), Optional.empty(), Map.of());
 
     public HostTimes {
         files = Map.copyOf(files);
+        lifecycle = List.copyOf(lifecycle);
+    }
+
+    public HostTimes(Optional<Instant> booted, Optional<Instant> ready, Map<String, File> files) {
+        this(booted, ready, files, List.of());
     }
 
     /// `changed` also counts a new owner or mode, and a file that was put there with an old date, as packages do.

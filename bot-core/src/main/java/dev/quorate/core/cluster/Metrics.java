@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,6 +93,14 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public Optional<Long> of(Metric metric, MemberId peer) {
         return Optional.ofNullable(values.get(new Series(metric, peer, Double.POSITIVE_INFINITY)))
                 .map(Math::round);
+    }
+
+    /// Whether the member has no connection to this one of `members`. etcd has no series for a peer that it has
+    /// never reached, and old releases have none at all.
+    public boolean lacksPeer(MemberId peer, List<Member> members) {
+        return of(Metric.ACTIVE_PEERS, peer).orElse(0L) == 0
+                && members.stream()
+                        .anyMatch(member -> of(Metric.ACTIVE_PEERS, member.id()).isPresent());
     }
 
     boolean has(Metric metric) {

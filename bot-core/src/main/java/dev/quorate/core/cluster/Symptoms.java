@@ -16,6 +16,7 @@ import java.util.TreeSet;
 ///   that it sets, and the files of etcd that it sources
 /// - `lastLines`: of the journal of a unit that is not up, the oldest first
 /// - `certificate`: what its etcd shows the other members, where a setting names a file
+/// - `strayPid`: an etcd that holds the unit's ports while the unit runs nothing, such as one started from a shell
 public record Symptoms(
         List<AbsentMount> absentMounts,
         SortedSet<String> owners,
@@ -24,7 +25,8 @@ public record Symptoms(
         SortedSet<String> scriptFlags,
         List<String> lastLines,
         Optional<Certificate> certificate,
-        List<BlockedPort> blockedPorts) {
+        List<BlockedPort> blockedPorts,
+        Optional<Long> strayPid) {
     public static final Symptoms NONE = new Symptoms(List.of(), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
 
     public Symptoms(
@@ -49,6 +51,28 @@ public record Symptoms(
         this(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, List.of());
     }
 
+    /// Creates symptoms of a host without a stray etcd.
+    public Symptoms(
+            List<AbsentMount> absentMounts,
+            SortedSet<String> owners,
+            String result,
+            long startSeconds,
+            SortedSet<String> scriptFlags,
+            List<String> lastLines,
+            Optional<Certificate> certificate,
+            List<BlockedPort> blockedPorts) {
+        this(
+                absentMounts,
+                owners,
+                result,
+                startSeconds,
+                scriptFlags,
+                lastLines,
+                certificate,
+                blockedPorts,
+                Optional.empty());
+    }
+
     public Symptoms {
         blockedPorts = List.copyOf(blockedPorts);
         absentMounts = List.copyOf(absentMounts);
@@ -58,22 +82,37 @@ public record Symptoms(
     }
 
     public Symptoms saying(List<String> lines) {
-        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate, blockedPorts);
+        return new Symptoms(
+                absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate, blockedPorts, strayPid);
     }
 
     public Symptoms ownedBy(SortedSet<String> users) {
         return new Symptoms(
-                absentMounts, users, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts);
+                absentMounts, users, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts, strayPid);
     }
 
     /// Returns a copy with the blocked ports between this member and the others.
     public Symptoms cutOffBy(List<BlockedPort> blocked) {
-        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blocked);
+        return new Symptoms(
+                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blocked, strayPid);
     }
 
     public Symptoms showing(Certificate shown) {
         return new Symptoms(
-                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, Optional.of(shown), blockedPorts);
+                absentMounts,
+                owners,
+                result,
+                startSeconds,
+                scriptFlags,
+                lastLines,
+                Optional.of(shown),
+                blockedPorts,
+                strayPid);
+    }
+
+    public Symptoms withStrayPid(Optional<Long> pid) {
+        return new Symptoms(
+                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts, pid);
     }
 
     /// The first certificate in a file. `names` are the addresses and host names that it is for, none where it only

@@ -13,6 +13,7 @@ import dev.quorate.core.detect.data.QuotaDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.LowDiskDetector;
+import dev.quorate.core.detect.host.StrayEtcdCause;
 import dev.quorate.core.detect.host.UnmountedDiskDetector;
 import dev.quorate.core.detect.load.BacklogDetector;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
@@ -58,7 +59,8 @@ public final class BlockingFindings {
     public static Optional<Finding> findRestartBlocker(Address host, ClusterState seen) {
         return listRestartBlockers(host, seen)
                 .findFirst()
-                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen));
+                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen))
+                .or(() -> ServingMemberDetector.findCutBetweenOthers(host, seen));
     }
 
     /// Returns all those reasons that a detector reports by itself.
@@ -84,7 +86,8 @@ public final class BlockingFindings {
                                 .anyMatch(
                                         one -> one.what() == CertificateExpiry.Kind.BOT && one.daysLeft(seen.at()) < 0)
                         : finding.matters() && serving.stream().anyMatch(finding::isOn));
-        return Stream.concat(own, certificates);
+        var stray = ObservedHost.at(host, seen).flatMap(new StrayEtcdCause()::detect);
+        return Stream.of(stray.stream(), own, certificates).flatMap(findings -> findings);
     }
 
     /// What no new certificate of a member would cure.

@@ -43,8 +43,10 @@ import dev.quorate.core.detect.host.PortOrLockCause;
 import dev.quorate.core.detect.host.ReadyNotificationCause;
 import dev.quorate.core.detect.host.RecurringLimitDetector;
 import dev.quorate.core.detect.host.RefusedDataDirCause;
+import dev.quorate.core.detect.host.RepeatedStopDetector;
 import dev.quorate.core.detect.host.StartTimeoutCause;
 import dev.quorate.core.detect.host.StoppedUnitCause;
+import dev.quorate.core.detect.host.StrayEtcdCause;
 import dev.quorate.core.detect.host.TerminatedPodCause;
 import dev.quorate.core.detect.host.UnmountedDiskCause;
 import dev.quorate.core.detect.host.UnmountedDiskDetector;
@@ -115,6 +117,7 @@ public final class Detectors {
                 // Hosts
                 new UnreachableHostDetector(),
                 new DownMemberDetector(causesOfDownMembers()),
+                new ServingMemberDetector(),
                 new DownPodDetector(),
                 new PodRiskDetector(),
                 new ReadyNotificationCause.WhileUpDetector(),
@@ -166,12 +169,14 @@ public final class Detectors {
                 new ChangeLogDetector(),
                 new DiskFillingDetector(),
                 new NextBootDetector(),
+                new RepeatedStopDetector(),
                 new RecurringLimitDetector());
     }
 
     /// What would stop a new member too comes before the data, and a mere start comes last.
     private static List<HostCause> causesOfDownMembers() {
         return List.of(
+                new StrayEtcdCause(),
                 new UnmountedDiskCause(),
                 new UnwritableDiskCause(),
                 new FullDiskCause(),

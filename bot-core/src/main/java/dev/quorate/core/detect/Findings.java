@@ -11,6 +11,7 @@ import dev.quorate.core.detect.bot.ChangeLogDetector;
 import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.data.DeletedKeysDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.load.BacklogDetector;
@@ -60,7 +61,13 @@ public final class Findings {
         var found = new ArrayList<>(new FailedReads(seen).correct(Detectors.runAll(seen)));
         found.addAll(new UnexplainedFaults(seen, List.copyOf(found)).detect());
         var all = List.copyOf(found);
+        var hasBadCertificate = all.stream()
+                .anyMatch(finding -> finding.matters()
+                        && isAboutCertificates(finding)
+                        && finding.layer() != Layer.BOT
+                        && !CertificateExpiry.isExpiringFinding(finding));
         found.removeIf(finding -> BacklogDetector.isCausedByDefrag(finding, all)
+                || (hasBadCertificate && ServingMemberDetector.isBrokenLink(finding))
                 || new QuorumLoss(seen, all).explainsDownMember(finding));
         var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPausedByDefrag(seen, all));
         quorum.ifPresent(found::add);

@@ -37,12 +37,13 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var diagnostics = threads.submit(() -> new HostDiagnosticsReader(cluster, clock).read(hosts, seen));
             var vitals = threads.submit(() -> new VitalsReader(cluster, clock).readVitals(endpoints, all, seen));
-            var ports = threads.submit(() ->
-                    new PeerPortProber(new PreflightRunner(cluster.etcd(), cluster.hosts())).findBlockedPorts(seen));
+            var prober = new PeerPortProber(new PreflightRunner(cluster.etcd(), cluster.hosts()));
+            var ports = threads.submit(() -> prober.findBlockedPorts(seen));
             var read = meanwhile.addTo(seen);
             var runs = seen.exam().runs();
-            return PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
+            var examined = PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
                     .with(new Examination(BatchRunner.await(diagnostics), BatchRunner.await(vitals), runs));
+            return PeerPortProber.withBlockedPorts(examined, prober.findPortsOfLostPeers(examined));
         }
     }
 

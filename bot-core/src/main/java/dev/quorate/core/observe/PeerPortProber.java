@@ -7,21 +7,58 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.PeerPaths;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Tries the peer port for each member whose etcd runs and does not take part. A healthy cluster costs nothing.
+/// Tries the peer port for each member whose etcd runs and does not take part, or has lost a peer that serves. A
+/// healthy cluster costs nothing.
 record PeerPortProber(PreflightRunner prober) {
 
     /// Returns the blocked ports by the host that they cut off.
     Map<Address, List<BlockedPort>> findBlockedPorts(ClusterState seen) throws InterruptedException {
+        return probe(host -> runsIsolated(host, seen), seen);
+    }
+
+    /// Returns the ports that members which serve cannot connect to, by those members. Needs their metrics.
+    Map<Address, List<BlockedPort>> findPortsOfLostPeers(ClusterState seen) throws InterruptedException {
+        var blocked = new HashMap<>(probe(host -> hasLostPeer(host, seen), seen));
+        blocked.replaceAll((host, ports) -> ports.stream()
+                .filter(port -> !port.port()
+                        .equals(findPeerUrl(seen.host(host).orElseThrow(), seen).orElseThrow()))
+                .toList());
+        return blocked;
+    }
+
+    private static boolean hasLostPeer(HostView host, ClusterState seen) {
+        var serving = seen.answered().stream()
+                .filter(EndpointView.Answered::isServing)
+                .toList();
+        var own = serving.stream()
+                .filter(view -> view.endpoint().address().equals(host.address()))
+                .findFirst()
+                .orElse(null);
+        if (own == null || host.unit().isEmpty()) {
+            return false;
+        }
+        var sample = seen.exam().of(own.endpoint()).flatMap(Vitals::latest);
+        return sample.isPresent()
+                && serving.stream()
+                        .map(view -> view.status().memberId())
+                        .anyMatch(peer -> !peer.equals(own.status().memberId())
+                                && sample.get().lacksPeer(peer, seen.lastMemberList()));
+    }
+
+    private Map<Address, List<BlockedPort>> probe(Predicate<HostView> isAiling, ClusterState seen)
+            throws InterruptedException {
         var ailing = seen.hosts().stream()
-                .filter(host -> runsIsolated(host, seen))
+                .filter(isAiling)
                 .flatMap(host -> findPeerUrl(host, seen).map(url -> new Need.Startable(host.address(), url)).stream())
                 .toList();
         var paths = PeerPaths.of(

@@ -56,8 +56,11 @@ public final class PlanWalk {
     }
 
     private Optional<Refusal> findStrayProcess(StepAttempt attempt) {
-        return StrayProcess.findBefore(attempt.step().effects(), seen)
-                .map(stray -> refuse(attempt, stray.describe() + ".", stray.toRemedy()));
+        var effects = attempt.step().effects();
+        return StrayProcess.findOnHost(effects, seen)
+                .map(why -> refuse(attempt, why, Remedy.diagnose(effects.host().orElseThrow())))
+                .or(() -> StrayProcess.findBefore(effects, seen)
+                        .map(stray -> refuse(attempt, stray.describe() + ".", stray.toRemedy())));
     }
 
     private Optional<Refusal> findObjection(StepAttempt attempt, ClusterHealth now) {

@@ -33,6 +33,19 @@ record StrayProcess(Address host, String supervisor, Url endpoint) {
         return unit.container().isPresent() || mayBeItsOwn ? Optional.empty() : findAnswer(effects, seen);
     }
 
+    /// Returns a sentence on one that the host itself shows. It is in the way of a stop or a start even if it is
+    /// silent.
+    static Optional<String> findOnHost(Effects effects, ClusterState seen) {
+        if (!effects.stops() && effects.starts().isEmpty()) {
+            return Optional.empty();
+        }
+        return effects.host()
+                .flatMap(host -> seen.facts(host)
+                        .flatMap(facts -> facts.symptoms().strayPid())
+                        .map(pid -> "Process " + pid + " on " + host
+                                + " is an etcd that runs outside its unit, so I cannot stop it."));
+    }
+
     private static boolean isUnitDown(Effects effects, ClusterState seen) {
         return effects.host().flatMap(seen::unit).stream().anyMatch(unit -> unit.stopped() || unit.crashLoops());
     }

@@ -80,7 +80,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
                 .distinct()
                 .map(place -> new BootMountParser(place, report.sectionOrEmpty("mount", place)).parse());
         return new BootFacts(
-                new HostLogParser(report, redaction).parseFailures(),
+                new HostLogParser(report, redaction).parseExcerpt("failures"),
                 mounts.toList(),
                 report.text("kubelet-enabled").equals("disabled"));
     }
@@ -130,7 +130,8 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
         return new HostTimes(
                 findSeconds("clock").flatMap(now -> findSeconds("age").map(age -> Instant.ofEpochSecond(now - age))),
                 findSeconds("ready").map(Instant::ofEpochSecond),
-                files);
+                files,
+                new HostLogParser(report, redaction).parseExcerpt("lifecycle"));
     }
 
     private Optional<Long> findSeconds(String key) {

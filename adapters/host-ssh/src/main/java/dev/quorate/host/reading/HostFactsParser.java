@@ -77,7 +77,7 @@ public final class HostFactsParser {
                 data.map(this::sumDataFileBytes).orElse(0L),
                 findEtcdVersion(),
                 listRestoreTools(),
-                data.map(this::parseSymptoms).orElse(Symptoms.NONE),
+                data.map(this::parseSymptoms).orElse(Symptoms.NONE).withStrayPid(findStrayPid()),
                 parseVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()),
                 parseDependents());
     }
@@ -216,7 +216,7 @@ public final class HostFactsParser {
 
     private Owner findOwner() {
         var portOwners = PortOwners.parse(report.values("holder"));
-        var foreign = portOwners.findForeignManager();
+        var foreign = findStrayPid().isPresent() ? Optional.<String>empty() : portOwners.findForeignManager();
         // A manager's files identify it even if its etcd is down, and show which manager is behind a kubelet.
         var installed =
                 report.value("manager").filter(name -> Distribution.named(name).isPresent());
@@ -230,6 +230,21 @@ public final class HostFactsParser {
         }
         return unit.<Owner>map(Unit::new)
                 .orElseGet(() -> new Nobody(portOwners.describe() + "; " + explainMissingUnit()));
+    }
+
+    /// Returns the etcd that holds the unit's ports while the unit runs nothing. The unit is still the owner.
+    private Optional<Long> findStrayPid() {
+        var unit = parseUnit().orElse(null);
+        if (unit == null || !(unit.stopped() || unit.crashLoops()) || !hasReadPortOf(unit)) {
+            return Optional.empty();
+        }
+        return PortOwners.parse(report.values("holder")).findUnmanagedEtcd(report.values("living-holder"));
+    }
+
+    /// The holders of the usual ports may belong to another cluster.
+    private boolean hasReadPortOf(UnitFacts unit) {
+        var ports = UnitUrls.clientPorts(unit);
+        return ports.isEmpty() || ports.stream().map(String::valueOf).anyMatch(report.text("held-port")::equals);
     }
 
     private String explainMissingUnit() {

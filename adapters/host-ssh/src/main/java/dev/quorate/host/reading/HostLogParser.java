@@ -36,9 +36,9 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
         return all.subList(Math.max(0, all.size() - MAX_LINES), all.size());
     }
 
-    /// Returns the lines about earlier failures, which are read apart from the end of the log.
-    List<LogLine> parseFailures() {
-        return parseAndRedact("failures", line -> parseJournalLine(line, Source.ETCD)).stream()
+    /// Returns earlier lines of the journal, which are read apart from its end.
+    List<LogLine> parseExcerpt(String key) {
+        return parseAndRedact(key, line -> parseJournalLine(line, Source.ETCD)).stream()
                 .distinct()
                 .sorted(Comparator.comparing(LogLine::at))
                 .limit(MAX_LINES)

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 
 /// The processes that listen on etcd's ports, and whether something other than a unit manages one of them.
 record PortOwners(List<ListeningProcess> holders) {
+    private static final String LOGIN_SESSION = "a person's login session";
+
     /// Maps parts of a control group's path to the program that makes such groups. The first match counts.
     /// Outer ones come first, because kubelet's pods are containerd's containers.
     private static final List<Map.Entry<String, String>> MANAGERS = List.of(
@@ -19,7 +21,7 @@ record PortOwners(List<ListeningProcess> holders) {
             Map.entry("libpod", "podman"),
             Map.entry("crio", "CRI-O"),
             Map.entry("containerd", "containerd"),
-            Map.entry("/user.slice", "a person's login session"),
+            Map.entry("/user.slice", LOGIN_SESSION),
             Map.entry("/machine.slice", "a container of systemd-machined"));
 
     /// Programs that are etcd, embed it or proxy it. Others, such as a web server on port 2379, prove nothing.
@@ -45,6 +47,17 @@ record PortOwners(List<ListeningProcess> holders) {
         return holders.stream()
                 .filter(process -> PROGRAMS.stream().anyMatch(process.program()::startsWith))
                 .flatMap(process -> findManager(process).stream())
+                .findFirst();
+    }
+
+    /// Returns the id of an etcd among `living` that no container engine runs, and nothing would start again.
+    Optional<Long> findUnmanagedEtcd(List<String> living) {
+        return holders.stream()
+                .filter(process -> process.program().matches("etcd2?") && living.contains(process.pid()))
+                .filter(process -> findManager(process).orElse(LOGIN_SESSION).equals(LOGIN_SESSION))
+                .map(ListeningProcess::pid)
+                .filter(pid -> pid.matches("[1-9]\\d{0,9}"))
+                .map(Long::parseLong)
                 .findFirst();
     }
 

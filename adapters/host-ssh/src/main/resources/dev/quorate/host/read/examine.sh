@@ -1,12 +1,12 @@
-# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES USER NEEDS NAMES SETTINGS [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
+# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES USER NEEDS NAMES SETTINGS PEERS [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
 # An empty argument is "not known". CONTAINER is an engine, perhaps with a name, whose log is not in the journal.
 # Prints pairs of NUL-ended texts, as look.sh does. Whatever may hang has a time limit, and the data's disk comes last.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10} settings_files=${11}
-shift 11
-entries=--unit=$unit
+unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10} settings_files=${11} peers=${12}
+shift 12
+entries=--unit=$unit own='' age=
 
 say() { printf '%s\0' "$@"; }
 
@@ -107,6 +107,14 @@ process() {
   group=/sys/fs/cgroup$(sed -n 's/^0:://p' "/proc/$pid/cgroup")
   say group "$(cat "$group/cgroup.events" "$group/cpu.stat" "$group/cpu.max" 2>/dev/null)"
   say limits "memory.max=$(cat "$group/memory.max" 2>/dev/null)"
+}
+
+# When etcd became ready and ended in the last half hour, newest first. One that has run for ten minutes has calmed down.
+lifecycle() {
+  case $unit in '' | kubelet.service) return 0 ;; esac
+  [ "${age:-600}" -lt 600 ] || return 0
+  say lifecycle "$(timeout -k 0.2 0.5 journalctl --quiet --no-pager --all --output=short-unix --unit="$unit" --since=-30min --reverse 2>/dev/null 3>&- |
+    grep -E 'ready to serve client requests|serving client traffic| systemd\[1\]: ' | cut -c 1-400 | head -n 300)"
 }
 
 connections() {
@@ -357,9 +365,12 @@ settings() { # FILE...
 
 unresolved() { # NAME...
   for name; do
-    briefly 0.5 getent hosts -- "$name" >/dev/null
-    [ $? != 2 ] || say unresolved "$name"
+    {
+      briefly 0.5 getent hosts -- "$name" >/dev/null
+      [ $? != 2 ] || say unresolved "$name"
+    } &
   done
+  wait
 }
 
 now=$(date +%s)
@@ -379,10 +390,12 @@ case $unit in
 esac
 process
 connections
+lifecycle
 reading SETUP
 host_age=$(ps -o etimes= -p 1 2>/dev/null)
 # shellcheck disable=SC2086  # names without blanks
 say age "$host_age" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
+case $own in *'lookup '*) names="$names $peers" ;; esac
 # shellcheck disable=SC2086  # names without blanks
 unresolved $names
 [ -z "$needs" ] || rights

@@ -34,6 +34,7 @@ unanswered() { say unanswered "$1" end yes; exit 0; }
 # Who holds etcd's ports: pid, name and control groups of each process; and the unit of the first that is etcd.
 holder='' known=' ' rest=
 [ -n "$brief" ] || [ "$port" = 2379 ] || rest=$(ss -Htlnp "( sport = :$port )")
+if [ -n "$rest" ]; then say held-port "$port"; else say held-port 2379; fi
 # Another port may be forwarded to the usual ones. Who holds those must not take the place of a unit that we were told.
 if [ -z "$brief$rest" ] && { [ "$port" = 2379 ] || [ -z "$unit" ]; }; then rest=$(ss -Htlnp '( sport = :2379 or sport = :2380 )'); fi
 while [ "${rest#*pid=}" != "$rest" ]; do
@@ -49,6 +50,8 @@ while [ "${rest#*pid=}" != "$rest" ]; do
   say holder "$pid $name$newline$groups"
   case $holder$name in *.service*) ;; etcd*) case $groups in
     /user.slice/* | /machine.slice/*/*) ;;
+    # Without a session of logind, what a person starts stays in the unit that let them in.
+    */ssh.service* | */sshd.service* | */ssh@* | */sshd@* | */cron.service* | */crond.service* | *getty@*) ;;
     *etcd*.service"$newline") holder=${groups%"$newline"}; holder=${holder##*/} ;;
     *kube* | *docker* | *containerd* | *libpod* | *crio* | *k3s* | *rke2*) ;;
     /*.service*) holder=${groups%%.service*}.service; holder=${holder##*/} ;;
@@ -296,6 +299,9 @@ if [ -n "$unit" ]; then
   # In a run somebody listens to the journal.
   [ -n "$1$brief" ] || last_lines
 fi
+
+# A holder that has outlived the reading of the unit was not merely its last start.
+for pid in $known; do [ ! -d "/proc/$pid" ] || say living-holder "$pid"; done
 
 # Settings files of ours that a drop-in of ours names; stored plans may have theirs in /run/quorate.
 for file in /run/quorate-settings/zz-quorate-* /run/quorate/zz-quorate-*; do

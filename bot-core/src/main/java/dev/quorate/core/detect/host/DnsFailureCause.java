@@ -1,9 +1,11 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -15,8 +17,11 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// A member cannot resolve a name in the peer URLs.
 public final class DnsFailureCause implements HostCause {
@@ -28,6 +33,8 @@ public final class DnsFailureCause implements HostCause {
             LogPattern.of("failed to resolve").orFrom("etcd v3.3.27 pkg/netutil/netutil.go", "failed resolving host");
     /// etcd tries again every few seconds.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
+    private static final int MAX_NAMES = 9;
+
     private static final Code UNRESOLVED = new Code(
             "peer-name-unresolved",
             Layer.HOST,
@@ -47,34 +54,68 @@ public final class DnsFailureCause implements HostCause {
         var since = host.hostTime().minus(LOG_WINDOW);
         var isRunning = host.hasUnit(HostView.UnitFacts::running);
         var log = isRunning ? host.logLines() : host.lastStart().lines();
+        var running = listRunningNames(host.seen());
         var lines = log.stream()
                 .filter(line -> line.source() == LogLine.Source.ETCD
                         && (!isRunning || line.at().isAfter(since)))
-                .filter(line -> STARTUP_DNS_LINE.matches(line) || (isRunning && mentionsRunningHost(line, host.seen())))
+                .filter(line -> STARTUP_DNS_LINE.matches(line) || (isRunning && mentionsRunningHost(line, running)))
                 .toList();
         var at = host.address();
         var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
-        var words = "On " + at + ", repair DNS or put that name into /etc/hosts, until this prints its address.";
         return new StartLog(lines).find(LOOKUP_ERROR_LINE).flatMap(line -> {
-            var name = line.group(1);
-            var spelled = KubernetesAccessDetector.spellOut(name, host.seen());
+            var names = listFailedNames(lines, host);
+            var spelled = names.stream()
+                    .map(name -> KubernetesAccessDetector.spellOut(name, host.seen()))
+                    .toList();
+            var what = Amounts.plural(names.size(), "the name ", "the names ") + Amounts.list(spelled) + ".";
+            var words = "On " + at + ", repair DNS or put "
+                    + Amounts.plural(
+                            names.size(),
+                            "that name into /etc/hosts, until this prints its address.",
+                            "those names into /etc/hosts, until this prints all their addresses.");
             var finding = UNRESOLVED
-                    .on(at, "etcd on " + at + " cannot resolve the name " + spelled + ".")
+                    .on(at, "etcd on " + at + " cannot resolve " + what)
                     .shownBy(line.toEvidence())
                     .meaning(HostCures.DATA_IS_FINE)
-                    .curedBy(new Cure.ByHand(words, "getent hosts -- " + name))
+                    .curedBy(new Cure.ByHand(words, "getent hosts -- " + String.join(" ", names)))
                     .curedBy(isRunning || !host.hasWal() ? List.of() : List.of(start));
             return new LoggedFaultCheck(host)
-                    .confirmFinding(
-                            line.line(), finding, "etcd on " + at + " could not resolve the name " + spelled + ".");
+                    .confirmFinding(line.line(), finding, "etcd on " + at + " could not resolve " + what);
         });
     }
 
-    private static boolean mentionsRunningHost(LogLine line, ClusterState seen) {
-        var living = seen.hosts().stream()
-                .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
-                .map(host -> host.address().value())
+    public static boolean isFailedLookup(LogLine line) {
+        return LOOKUP_ERROR_LINE.matches(line);
+    }
+
+    /// A start stops at the first name that fails, so the host's own lookups add the other members.
+    private static List<String> listFailedNames(List<LogLine> lines, ObservedHost host) {
+        var logged = lines.stream().flatMap(LOOKUP_ERROR_LINE::findAll).map(found -> found.group(1));
+        var running = listRunningNames(host.seen());
+        var lookedUp = host.lookups().unresolved().stream().filter(running::contains);
+        return Stream.concat(logged, lookedUp)
+                .distinct()
+                .sorted()
+                .limit(MAX_NAMES)
                 .toList();
-        return living.stream().anyMatch(name -> LOOKUP_ERROR_LINE.captures(line, name));
+    }
+
+    private static boolean mentionsRunningHost(LogLine line, Set<String> running) {
+        return LOOKUP_ERROR_LINE.findAll(line).anyMatch(found -> running.contains(found.group(1)));
+    }
+
+    /// Returns the names under which the members that run are called. The bot may know them by other ones.
+    private static Set<String> listRunningNames(ClusterState seen) {
+        var names = new HashSet<String>();
+        for (var host : seen.hosts()) {
+            host.unit().filter(HostView.UnitFacts::running).ifPresent(unit -> {
+                names.add(host.address().value());
+                UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").forEach(url -> names.add(url.host()));
+                seen.lastMemberList().stream()
+                        .filter(member -> member.isAt(host.address()))
+                        .forEach(member -> member.peerUrls().forEach(url -> names.add(url.host())));
+            });
+        }
+        return names;
     }
 }

@@ -25,7 +25,7 @@ public final class PortOrLockCause implements HostCause {
     private static final LogPattern FILE_LOCKED_LINE = LogPattern.of(
                     "is flocked by another process", "another etcd process is (?:using|running)")
             .orFrom("etcd v3.4.23 pkg/fileutil/lock.go", "file already locked");
-    private static final Code PORT_TAKEN = new Code(
+    static final Code PORT_TAKEN = new Code(
             "port-taken",
             Layer.HOST,
             Severity.WARNING,

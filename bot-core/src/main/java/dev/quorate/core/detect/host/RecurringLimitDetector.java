@@ -58,12 +58,12 @@ public final class RecurringLimitDetector implements Detector {
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(host -> host.isMember() && host.isUp())
-                .flatMap(host -> detectOnHost(host).stream())
+                .flatMap(host -> detectOnHost(host).filter(_ -> !RepeatedStopDetector.explainsLimit(host)).stream())
                 .toList();
     }
 
     /// Reports the newest limit of a host. A change of the settings since then may have been the cure.
-    private static Optional<Finding> detectOnHost(ObservedHost host) {
+    static Optional<Finding> detectOnHost(ObservedHost host) {
         var log = new StartLog(Stream.concat(host.bootFacts().failures().stream(), host.logLines().stream())
                 .filter(line -> line.at().isAfter(host.hostTime().minus(LOOKBACK)))
                 .sorted(Comparator.comparing(LogLine::at))

@@ -34,10 +34,14 @@ public final class TerminatedPodCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var isRestarted =
-                host.hasUnit(unit -> unit.supervisor() instanceof StaticPod && unit.crashLoops() && !unit.masked());
+        var isRestarted = host.hasUnit(unit -> unit.crashLoops() && !unit.masked());
+        return isRestarted && host.wouldHaveQuorum() ? explain(host) : Optional.empty();
+    }
+
+    /// Finds the cause in the host's last start, whether etcd is up again or not.
+    static Optional<Finding> explain(ObservedHost host) {
         var signal = host.lastStart().findEvidence(SHUTDOWN_LINE);
-        if (signal.isEmpty() || !isRestarted || !host.wouldHaveQuorum()) {
+        if (signal.isEmpty() || !host.hasUnit(unit -> unit.supervisor() instanceof StaticPod)) {
             return Optional.empty();
         }
         var at = host.address();

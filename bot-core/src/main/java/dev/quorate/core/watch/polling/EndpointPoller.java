@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.ServingMemberDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.observe.Observer;
@@ -42,7 +43,7 @@ public final class EndpointPoller {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointPoller.class);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
-    /// Between two samples while one shows load, so that a single bad one calls nobody.
+    /// Between two samples while one shows load or a broken link, so that a single bad one calls nobody.
     private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(30);
 
     private static final int HISTORY_CHECKS_PER_SAMPLE = 8;
@@ -117,9 +118,10 @@ public final class EndpointPoller {
         PollResult result;
         if (sample.isPresent()) {
             result = evaluateAnew(polled, runs, signature, vitals, true);
-            var isUnderLoad =
-                    result.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
-            sampleDue = now.plus(isUnderLoad ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval());
+            var mayPass = result.findings().stream()
+                    .anyMatch(finding -> finding.matters()
+                            && (finding.layer() == Layer.LOAD || ServingMemberDetector.isBrokenLink(finding)));
+            sampleDue = now.plus(mayPass ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval());
         } else if (changed
                 || lastPoll.isEmpty()
                 || hasLostData()

@@ -14,6 +14,7 @@ public record IncidentTopic(String name) {
     public static final IncidentTopic CERTIFICATES = new IncidentTopic("certificates");
     public static final IncidentTopic NETWORK = new IncidentTopic("network");
 
+    public static final IncidentTopic PEERS = new IncidentTopic("peers");
     public static final IncidentTopic BOT_LATE = new IncidentTopic("late");
     public static final IncidentTopic PAGING = new IncidentTopic("paging");
     public static final IncidentTopic DELETED_KEYS = new IncidentTopic("keys-deleted");
@@ -64,6 +65,9 @@ public record IncidentTopic(String name) {
         if (code.startsWith("quota-") || code.equals("never-compacted")) {
             return SPACE;
         }
-        return Findings.isAboutCertificates(finding) ? CERTIFICATES : new IncidentTopic(code);
+        if (Findings.isAboutCertificates(finding)) {
+            return CERTIFICATES;
+        }
+        return code.startsWith("peer") || code.equals("address-changed") ? PEERS : new IncidentTopic(code);
     }
 }

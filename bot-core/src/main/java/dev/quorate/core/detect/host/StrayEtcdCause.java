@@ -1,0 +1,97 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// An etcd that somebody started by hand holds the ports of the unit. It may serve as the member, and nothing would
+/// start it again.
+public final class StrayEtcdCause implements HostCause {
+
+    private static final Code OUTSIDE_UNIT = new Code(
+            "etcd-outside-unit",
+            Layer.HOST,
+            Severity.WARNING,
+            "The member serves, but its unit is stopped, or fails with \"address already in use\".",
+            "Somebody started etcd by hand, and left it running.",
+            "End that process, and start the member.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(OUTSIDE_UNIT);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var unit = host.unit().orElse(null);
+        var pid = host.symptoms().strayPid().orElse(null);
+        if (unit == null || pid == null) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        var code = host.isUp() ? OUTSIDE_UNIT : PortOrLockCause.PORT_TAKEN;
+        var summary = "etcd on " + at + " runs outside " + unit.name() + ": process " + pid
+                + " holds its ports, so the unit cannot start.";
+        return Optional.of(code.on(at, summary)
+                .shownBy(new StartLog(host.logLines()).findEvidence(PortOrLockCause.PORT_TAKEN_LINE))
+                .meaning("It was probably started by hand. " + describeEffect(host))
+                .curedBy(adviseEnd(host, unit, pid))
+                .curedBy(adviseStart(host)));
+    }
+
+    private static String describeEffect(ObservedHost host) {
+        if (!host.isUp()) {
+            return "Nothing stops or restarts that process.";
+        }
+        var canLoseIt = host.quorum()
+                .filter(clear -> clear.quorum().failureTolerance() > 0)
+                .isPresent();
+        return "It serves as the member, but nothing restarts it when it ends. "
+                + (canLoseIt
+                        ? "The other members keep the quorum while it is away."
+                        : "WARNING: Reads and writes fail from its end until the unit runs.");
+    }
+
+    /// A unit that keeps trying would take over at once, perhaps with other data than that process has used.
+    private static List<Cure> adviseEnd(ObservedHost host, UnitFacts unit, long pid) {
+        var cures = new ArrayList<Cure>();
+        if (!unit.stopped()) {
+            new StopAdvice(host.address(), host.seen())
+                    .byHand("The unit must not start before I have checked its data.")
+                    .ifPresent(cures::add);
+        }
+        var directory = host.data().map(HostView.DataDirectory::path).orElse("the unit's data directory");
+        cures.add(new Cure.ByHand(
+                "On " + host.address() + ", end that process. The first command shows its database. If that is not in "
+                        + directory + ", keep that directory too: it may have the member's newest data.",
+                "ls -l /proc/" + pid + "/fd | grep /snap/db",
+                "kill " + pid));
+        return cures;
+    }
+
+    /// A process of root leaves files that the unit's user cannot write.
+    private static List<Cure> adviseStart(ObservedHost host) {
+        if (!host.isMember() || !host.hasWal()) {
+            return List.of();
+        }
+        return List.of(
+                host.view().facts().wrongDataOwners().isEmpty()
+                        ? new HostCures(host).startMember("Then let me check the data and start the unit.")
+                        : new Cure.Command(
+                                "Then let me give its files back to " + host.etcdUser() + ", and start the unit.",
+                                BotCommand.fixOwner(host.address())));
+    }
+}
