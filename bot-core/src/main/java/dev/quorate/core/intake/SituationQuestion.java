@@ -302,6 +302,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
 
     private List<Report.Row> describePast(RecentEpisode episode, ClusterState seen) {
         var rows = new ArrayList<>(episode.rowsOn(inquiry.topic()));
+        if (episode.openSince().isPresent()) {
+            rows.addFirst(
+                    Report.Row.text("Its last incident is not closed yet, so the next lines may be out of date."));
+        }
         episode.lastRun().map(RunProgress::plan).ifPresent(plan -> {
             rows.addAll(describeSteps(plan, seen));
             if (inquiry.topic() == Topic.STEPS) {

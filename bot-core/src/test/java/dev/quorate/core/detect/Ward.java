@@ -116,6 +116,11 @@ public final class Ward {
         return this;
     }
 
+    /// Sets whether a member is connected to a peer, in the first sample and in the second.
+    public Ward peers(int from, int to, long before, long after) {
+        return goes(from, Metric.ACTIVE_PEERS.word() + "{Remote=\"" + Scene.id(to) + "\"}", before, after);
+    }
+
     public Ward roundTrips(int from, int to, int quick, int slow) {
         var series = Metric.ROUND_TRIP.word() + "_bucket{To=\"" + Scene.id(to) + "\",le=\"";
         return goes(from, series + "0.1024\"}", quick, quick)

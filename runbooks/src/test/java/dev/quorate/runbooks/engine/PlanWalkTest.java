@@ -25,6 +25,7 @@ import dev.quorate.runbooks.stage.SceneFactory;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -97,6 +98,19 @@ class PlanWalkTest {
         assertThat(PlanWalk.refuseIfItWouldHalt(plan, seen))
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.why()).contains("started in another way"));
+    }
+
+    @Test
+    void a_stray_process_that_only_its_host_shows_is_in_the_way_too() {
+        var plan = new RunbookCall(new RestartMembers(), "restart members", SceneFactory.OLD.of(3)).plan();
+        var seen = SceneFactory.OLD
+                .of(3)
+                .host(2, host -> host.symptoms = host.symptoms.withStrayPid(Optional.of(4711L)))
+                .state();
+
+        assertThat(PlanWalk.refuseIfItWouldHalt(plan, seen))
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.why()).contains("Process 4711"));
     }
 
     private static List<Step> without(List<Step> steps, Class<? extends Action> kind) {

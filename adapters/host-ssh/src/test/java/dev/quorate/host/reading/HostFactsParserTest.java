@@ -295,6 +295,50 @@ final class HostFactsParserTest {
     }
 
     @Test
+    void an_etcd_of_a_login_session_is_a_stray_beside_a_unit_that_runs_nothing() {
+        var session = "/user.slice/user-0.slice/session-7.scope";
+        var stray = withHolder("failed", session, "7", "2379");
+
+        assertThat(stray.symptoms().strayPid()).contains(7L);
+        assertThat(stray.owner()).isInstanceOf(HostView.Unit.class);
+        assertThat(withHolder("failed", "/system.slice/ssh.service", "7", "2379")
+                        .symptoms()
+                        .strayPid())
+                .contains(7L);
+    }
+
+    @Test
+    void a_last_start_a_container_and_another_cluster_are_no_strays() {
+        assertThat(List.of(
+                        withHolder("failed", "/system.slice/etcd.service", "", "2379"),
+                        withHolder("active", "/user.slice/user-0.slice/session-7.scope", "7", "2379"),
+                        withHolder("failed", "/system.slice/docker-1f.scope", "7", "2379"),
+                        withHolder("failed", "/system.slice/other.service", "7", "4001")))
+                .allMatch(facts -> facts.symptoms().strayPid().isEmpty());
+    }
+
+    private static HostView.Facts withHolder(String state, String group, String living, String port) {
+        var unit = Fixtures.reply(
+                "Id s 'etcd.service'",
+                "LoadState s 'loaded'",
+                "ActiveState s '" + state + "'",
+                "Environment as 1 'ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379'");
+        var report = String.join(
+                "\0",
+                "held-port",
+                port,
+                "holder",
+                "7 etcd\n" + group + "\n",
+                "unit",
+                "etcd.service",
+                "properties",
+                unit,
+                "living-holder",
+                living);
+        return reading(report + "\0", Optional.empty()).parseFacts(MIDDLE);
+    }
+
+    @Test
     void nobody_says_where_we_looked() {
         var report = ScriptOutput.parse("holder\0" + "7 nginx\n/system.slice/nginx.service\n\0unit\0\0");
         assertThat(new HostFactsParser(report, Optional.empty(), Optional.empty())

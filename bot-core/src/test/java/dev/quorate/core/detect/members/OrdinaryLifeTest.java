@@ -21,6 +21,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Detectors;
 import dev.quorate.core.detect.DownMemberDetector;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.ServingMemberDetector;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.detect.bot.BotLoginDetector;
 import dev.quorate.core.detect.bot.BotNetworkDetector;
@@ -152,8 +153,24 @@ final class OrdinaryLifeTest {
                         SlowNetworkDetector.class),
                 when(
                         "an outage ended between the samples",
-                        ward -> toThird(toThird(ward, Metric.ACTIVE_PEERS, 0, 1), Metric.SEND_FAILURES, 0, 90),
-                        SlowNetworkDetector.class),
+                        ward -> toThird(ward.peers(1, 2, 1, 1).peers(1, 3, 0, 1), Metric.SEND_FAILURES, 0, 90),
+                        SlowNetworkDetector.class,
+                        ServingMemberDetector.class),
+                when(
+                        "a restarted member has yet to be connected",
+                        ward -> started(ward, 3, 4)
+                                .peers(1, 2, 1, 1)
+                                .peers(1, 3, 0, 0)
+                                .logs(
+                                        1,
+                                        1,
+                                        "health check for peer " + THIRD + " could not connect: connection refused",
+                                        Duration.ofSeconds(1)),
+                        ServingMemberDetector.class),
+                when(
+                        "a link breaks for a moment",
+                        ward -> ward.peers(1, 2, 1, 1).peers(1, 3, 1, 0),
+                        ServingMemberDetector.class),
                 when(
                         "buffers were full until an outage ended",
                         ward -> ward.logs(1, 50, "since sending buffer is full " + THIRD)
