@@ -389,7 +389,7 @@ public sealed interface HostView {
         @Override
         public String spellLike(String model, String flag) {
             if (configFile.isPresent()) {
-                return flag;
+                return SettingNames.describeConfigKey(flag);
             }
             return environment.containsKey(SettingNames.toVariable(model))
                     ? SettingNames.toVariable(flag)

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -18,10 +17,10 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.settings.FlagKind;
-import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingRequest;
 import dev.quorate.core.settings.SettingUnits;
+import dev.quorate.core.settings.SettingWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -95,13 +94,19 @@ public record SettingQuestion(SettingRequest request) implements Question {
                 .distinct()
                 .sorted(Comparator.comparing(Address::value))
                 .toList();
-        var settings = hosts.stream().map(host -> readSetting(host, seen)).toList();
+        var settings = hosts.stream()
+                .map(host -> new ConfiguredSetting(flag, host, seen))
+                .toList();
         var present = describePresent(settings, seen);
         var risks = new SettingRisks(flag, hosts, seen);
         var wanted = request.value().map(typed -> SettingUnits.convert(flag, typed));
         var ban = risks.findBan(wanted.orElse(""));
         if (ban.isPresent()) {
             return refuse("Do not change " + flag + " with an edit and a restart.", present, ban.get());
+        }
+        var lack = risks.findLack();
+        if (lack.isPresent()) {
+            return refuse("I cannot advise a change of " + flag + ".", present, lack.get());
         }
         var objection = wanted.flatMap(value -> PLAIN_WORD.matcher(value).matches()
                 ? risks.findObjection(value)
@@ -130,20 +135,6 @@ public record SettingQuestion(SettingRequest request) implements Question {
 
     private static Report refuse(String headline, String present, String why) {
         return Report.of(List.of(Row.headline(headline), Row.text(present), Row.text(why)));
-    }
-
-    /// Some flags have the prefix `experimental-` before etcd 3.6, which takes either name, but not both.
-    private ConfiguredSetting readSetting(Address host, ClusterState seen) {
-        var old = new ConfiguredSetting("experimental-" + request.flag(), host, seen);
-        var isOldEtcd = seen.findAnswerAt(host)
-                .map(view -> view.status().version())
-                .or(() -> seen.facts(host).flatMap(HostView.Facts::etcdVersion))
-                .filter(version -> !version.isAtLeast(3, 6, 0))
-                .isPresent();
-        return old.value().isPresent()
-                        || (isOldEtcd && RenamedFlag.of(old.flag()).isPresent())
-                ? old
-                : new ConfiguredSetting(request.flag(), host, seen);
     }
 
     private String describePresent(List<ConfiguredSetting> settings, ClusterState seen) {
@@ -186,20 +177,28 @@ public record SettingQuestion(SettingRequest request) implements Question {
         var seen = setting.seen();
         var host = setting.host();
         var value = wanted.map(text -> withOwnAddress(text, setting)).orElse("VALUE");
+        var settings = HostSettings.of(host, seen);
         if (seen.pod(host).isEmpty()
                 && seen.unit(host).filter(unit -> !unit.masked()).isEmpty()) {
-            var where = new SettingRollout(seen).isKubeadm()
-                    ? "in " + Container.MANIFEST
-                    : "in the form of its other settings: as that flag, as " + SettingNames.toVariable(setting.flag())
-                            + ", or in its YAML file";
-            return "I cannot read etcd's files. Set `--" + setting.flag() + "=" + value + "` " + where;
+            return "I cannot read etcd's files. " + describeEditOfUnreadFiles(setting, value);
         }
-        var place = HostSettings.of(host, seen).locate(setting.flag());
         if (setting.value().equals(Optional.of(value))) {
-            return place.describe() + " already has that value";
+            return settings.locate(settings.writer().findName(setting.flag())).describe() + " already has that value";
         }
-        return place.set(place.isYamlKey() && wanted.isPresent() ? SettingUnits.toYaml(setting.flag(), value) : value)
-                .toClause();
+        return settings.setNamed(setting.flag(), value).toClause();
+    }
+
+    private static String describeEditOfUnreadFiles(ConfiguredSetting setting, String value) {
+        var settings = HostSettings.of(setting.host(), setting.seen());
+        var line = settings.listLinesIf(false, setting.flag(), value).getFirst();
+        var flag = "Set `--" + line.name() + "=" + line.value() + "` ";
+        if (new SettingRollout(setting.seen()).isKubeadm()) {
+            return flag + "in " + Container.MANIFEST;
+        }
+        var inFile = settings.listLinesIf(true, setting.flag(), value);
+        return flag + "in the form of its other settings: as that flag, or as " + SettingNames.toVariable(line.name())
+                + ". In a YAML file, "
+                + (inFile.isEmpty() ? "this etcd ignores it" : "write " + SettingWriter.Line.describeKeys(inFile));
     }
 
     /// A URL with one member's address is wrong on the others.

@@ -5,16 +5,16 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.settings.GoIntegers;
-import dev.quorate.core.settings.RemovedFlags;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.settings.SettingWriter;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What speaks against a change of a setting on these hosts. Values are in etcd's own unit.
 record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
@@ -53,7 +53,17 @@ record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
                 .filter(ban -> flag.matches(ban.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .or(this::findRemoval);
+                .or(this::findFeatureGate);
+    }
+
+    /// Returns why the etcd of some member would not read this setting.
+    Optional<String> findLack() {
+        for (var host : hosts) {
+            if (writerAt(host).write(flag, "VALUE") instanceof SettingWriter.Refused(var why, var wayOut)) {
+                return Optional.of("On " + host + ", " + why + ". You can " + wayOut + ".");
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns why this value must not be written.
@@ -80,6 +90,10 @@ record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
 
     /// Returns what to know before the edit. `value` is empty if none was named.
     Optional<String> findWarning(String value) {
+        if (hosts.stream().anyMatch(host -> writerAt(host).isGuess(flag))) {
+            return Optional.of("I do not know whether this release has " + flag
+                    + ". Look for it in `etcd --help` first, because etcd does not start with an unknown flag.");
+        }
         long number = GoIntegers.parseFlag(value).orElse(0L);
         if (flag.equals(QUOTA) && (number < 0 || number > LARGEST_ADVISED_QUOTA)) {
             return Optional.of(
@@ -114,17 +128,15 @@ record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
         return seen.answered().stream().anyMatch(view -> view.status().version().isAtLeast(3, minor, 0));
     }
 
-    private Optional<String> findRemoval() {
-        var gate = RenamedFlag.of("experimental-" + flag).filter(RenamedFlag::isGate);
-        if (gate.isPresent() && runsAtLeast(6)) {
-            return Optional.of("Since etcd 3.6 it is the feature gate "
-                    + gate.get().successor() + ". See `setting feature-gates`.");
-        }
-        return Stream.iterate(5, this::runsAtLeast, minor -> minor + 1)
-                .limit(3)
-                .filter(minor -> RemovedFlags.isRemovedIn("3." + minor, flag))
-                .map(minor -> "etcd 3." + minor + " has removed it.")
-                .findFirst();
+    private SettingWriter writerAt(Address host) {
+        return HostSettings.of(host, seen).writer();
+    }
+
+    private Optional<String> findFeatureGate() {
+        return RenamedFlag.of("experimental-" + flag)
+                .filter(renamed -> renamed.isGate() && runsAtLeast(6))
+                .map(gate ->
+                        "Since etcd 3.6 it is the feature gate " + gate.successor() + ". See `setting feature-gates`.");
     }
 
     private Optional<String> checkQuota(long quota) {

@@ -5,7 +5,6 @@ import java.util.Locale;
 /// Converts between the three names of a setting: its flag, its variable, and its key in the configuration file.
 public final class SettingNames {
     private static final String VARIABLE_PREFIX = "ETCD_";
-    private static final String PEER_PREFIX = "peer-";
 
     private SettingNames() {}
 
@@ -28,18 +27,17 @@ public final class SettingNames {
         return name.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// Whether the configuration file has this setting in a block for TLS, and ignores it at the top.
-    public static boolean isInTlsBlock(String flag) {
-        return flag.matches("(peer-)?((client-)?(cert|key)-file|client-cert-auth|trusted-ca-file|auto-tls)");
-    }
-
     /// Returns the key in the configuration file, one in a block as `peer-transport-security.cert-file`.
     public static String toConfigKey(String flag) {
-        if (!isInTlsBlock(flag)) {
-            return flag;
-        }
-        return flag.startsWith(PEER_PREFIX)
-                ? "peer-transport-security." + flag.substring(PEER_PREFIX.length())
-                : "client-transport-security." + flag;
+        return SettingTable.listSpellings(flag, true).stream()
+                .map(SettingTable.Spelling::name)
+                .filter(key -> key.contains("."))
+                .findFirst()
+                .orElse(flag);
+    }
+
+    /// Names that key for a person, who must not take a block's name for a part of it.
+    public static String describeConfigKey(String flag) {
+        return toConfigKey(flag).replaceFirst("(.*)\\.(.*)", "$2 under $1");
     }
 }

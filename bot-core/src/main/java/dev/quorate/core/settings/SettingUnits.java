@@ -14,6 +14,7 @@ public final class SettingUnits {
 
     private static final String RETENTION = "auto-compaction-retention";
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?)([a-z]*)");
+    private static final Pattern DURATION_PART = Pattern.compile("([\\d.]+)([^\\d.]+)");
 
     /// The keys are patterns of units. Whoever says 8 GB of etcd means 8 GiB.
     private static final Map<String, Long> BYTES = Map.of(
@@ -53,17 +54,32 @@ public final class SettingUnits {
     }
 
     /// Returns a flag's value for the configuration file, which has types, and takes a duration in nanoseconds.
-    public static String toYaml(String flag, String value) {
-        if (SettingValues.isListInFile(flag)) {
-            return "[" + value + "]";
+    /// A word that stands for a value stays a word.
+    static String toYaml(SettingTable.Spelling key, String value) {
+        if (key.isList()) {
+            return "[\"" + value.replace(",", "\", \"") + "\"]";
         }
-        return switch (FlagKind.of(flag).orElse(FlagKind.TEXT)) {
+        var isValid = key.kind().accepts(value);
+        return switch (key.kind()) {
             case TEXT -> "\"" + value + "\"";
-            case SWITCH -> String.valueOf(SettingValues.isTrue(value));
+            case SWITCH -> isValid ? String.valueOf(SettingValues.isTrue(value)) : value;
             case COUNT, INTEGER -> value;
-            case DURATION ->
-                scale(value, MILLIS).map(millis -> millis + "000000").orElse(value.equals("0") ? "0" : "NANOSECONDS");
+            case DURATION -> isValid ? toNanos(value).toString() : "NANOSECONDS";
         };
+    }
+
+    private static BigInteger toNanos(String duration) {
+        var nanos = DURATION_PART
+                .matcher(duration)
+                .results()
+                .map(part -> new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanosOf(part.group(2)))))
+                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                .toBigInteger();
+        return duration.startsWith("-") ? nanos.negate() : nanos;
+    }
+
+    private static long nanosOf(String unit) {
+        return scale("1" + unit, MILLIS).map(millis -> millis * 1_000_000).orElse(unit.equals("ns") ? 1L : 1000L);
     }
 
     /// Returns a value to show in an example of the command.

@@ -33,7 +33,7 @@ public final class SettingValues {
 
     /// Whether the configuration file takes a list where the flag takes words with commas between them.
     public static boolean isListInFile(String flag) {
-        return flag.equals("log-outputs") || flag.equals("cipher-suites");
+        return SettingTable.listSpellings(flag, true).stream().anyMatch(SettingTable.Spelling::isList);
     }
 
     /// Whether this flag takes one of a few words, and this is one.

@@ -56,7 +56,7 @@ public record V2Use(Map<Address, Metrics> metrics, Map<Address, Probe.Result> le
             }
         });
         hostsByLeftover.forEach((why, hosts) -> steps.add("Clear the v2 store on " + Amounts.list(hosts) + ": " + why
-                + ". To copy and delete v2 keys, set `--enable-v2` for a while. Then "
+                + ". To copy and delete v2 keys, turn the v2 API on for a while, as `setting enable-v2 on` shows. Then "
                 + VersionEffect.V2_WRITES_STOP_START.remedy() + "."));
         return steps;
     }

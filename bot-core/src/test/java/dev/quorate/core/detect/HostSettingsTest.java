@@ -38,10 +38,10 @@ final class HostSettingsTest {
         defineVariable("ETCD_NAME", DROP_IN, 2);
         lines.add(new SettingLine("name", "/etc/etcd.yml", 7));
 
-        assertThat(set("name")).isEqualTo("set `name: 5` in /etc/etcd.yml (line 7)");
+        assertThat(set("name")).isEqualTo("set `name: \"5\"` in /etc/etcd.yml (line 7)");
         assertThat(set("max-wals")).isEqualTo("add the line `max-wals: 5` to /etc/etcd.yml");
         assertThat(set("peer-key-file"))
-                .isEqualTo("add `key-file: 5`, indented, below `peer-transport-security:` in /etc/etcd.yml");
+                .isEqualTo("add `key-file: \"5\"`, indented, below `peer-transport-security:` in /etc/etcd.yml");
     }
 
     @Test
@@ -114,7 +114,7 @@ final class HostSettingsTest {
         lines.add(new SettingLine("--name", Container.MANIFEST, 20));
 
         assertThat(set("max-wals")).isEqualTo("add `- --max-wals=5` to etcd's flags in " + Container.MANIFEST);
-        assertThat(settings(true).locate("name").set(5).toClause())
+        assertThat(settings(true).setNamed("name", "5").toClause())
                 .isEqualTo("set `--name=5` in /etc/kubernetes/etcd.yaml (line 20)");
     }
 
@@ -149,7 +149,7 @@ final class HostSettingsTest {
     }
 
     private String set(String flag) {
-        return settings(false).locate(flag).set(5).toClause();
+        return settings(false).setNamed(flag, "5").toClause();
     }
 
     private HostSettings settings(boolean willBeStopped) {
@@ -186,6 +186,6 @@ final class HostSettingsTest {
                 List.of());
         var address = new Address("10.0.1.2");
         var view = new HostView.Reached(address, new Evidence(Instant.EPOCH, "ssh", Duration.ZERO), facts);
-        return new HostSettings(address, Optional.of(view), lines, willBeStopped);
+        return new HostSettings(address, Optional.of(view), Optional.empty(), lines, willBeStopped);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.RemovedFlags;
 import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingTable;
 import dev.quorate.core.settings.SettingValues;
 import dev.quorate.core.settings.TypoSuggestions;
 import java.util.ArrayList;
@@ -49,11 +50,9 @@ final class EtcdConfigFile {
             report.fail("etcd ignores the key " + written, "write " + key);
         } else if (key.matches("(client|peer)-transport-security")) {
             value.forEachEntry((inner, setting) -> readSetting(key.startsWith("peer") ? "peer-" : "", inner, setting));
-        } else if (SettingNames.isInTlsBlock(key)) {
+        } else if (SettingNames.toConfigKey(key).contains(".")) {
             report.warn(
-                    "etcd ignores " + key + " at the top of the file",
-                    "write " + key.replaceFirst("^peer-", "") + " under "
-                            + (key.startsWith("peer-") ? "peer" : "client") + "-transport-security");
+                    "etcd ignores " + key + " at the top of the file", "write " + SettingNames.describeConfigKey(key));
         } else {
             readSetting("", key, value);
         }
@@ -69,6 +68,11 @@ final class EtcdConfigFile {
             return;
         }
         if (value.isNull() || (!key.equals("discovery") && RemovedFlags.isRemovedInAny(key))) {
+            return;
+        }
+        if (SettingTable.findSettingOfKey(SettingNames.toConfigKey(prefix + key))
+                .isEmpty()) {
+            report.warn("etcd ignores the key " + key, "ask `setting " + prefix + key + "` how to set it");
             return;
         }
         var wrong = checkType(key, kind.get(), value);

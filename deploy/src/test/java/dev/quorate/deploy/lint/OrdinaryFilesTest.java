@@ -179,6 +179,21 @@ final class OrdinaryFilesTest {
                 .anyMatch(line -> line.contains("reads /etc/etcd.yml alone, and ignores --name"));
     }
 
+    @Test
+    void a_flag_that_is_no_key_of_the_configuration_file_is_named() {
+        var file = "name: kv1\ndata-dir: /data\n";
+
+        assertThat(said(file + "client-crl-file: /crl.pem\npeer-cert-allowed-cn: kv\n"))
+                .anyMatch(line -> line.contains("etcd ignores the key client-crl-file"))
+                .anyMatch(line -> line.contains("write allowed-cn under peer-transport-security"));
+        assertThat(said(file
+                        + "experimental-initial-corrupt-check: true\n"
+                        + "peer-transport-security:\n"
+                        + "  allowed-cn: [kv]\n"
+                        + "  auto-tls: true\n"))
+                .noneMatch(line -> line.contains("the key"));
+    }
+
     private static Arguments service(String words, String lines) {
         return arguments(words, "[Service]\nType=notify\n" + lines);
     }

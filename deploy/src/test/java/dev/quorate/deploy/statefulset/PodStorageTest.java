@@ -194,8 +194,7 @@ final class PodStorageTest {
 
     private String describeEdit() {
         return HostSettings.of(RecordedKubernetes.addressOf(MIDDLE), cluster.observe())
-                .locate("quota-backend-bytes")
-                .set(1)
+                .setNamed("quota-backend-bytes", "1")
                 .describe();
     }
 

@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingPlace;
 import dev.quorate.core.plan.DiskSpace;
@@ -182,7 +183,9 @@ public final class HostGuards {
                     Remedy.beforeAskingAgain("On " + host.address()
                             + ", stop etcd and move the WAL into such a subfolder, for example"
                             + " /wal/etcd. After that, "
-                            + locate("wal-dir").set("/wal/etcd").toClause() + ".")));
+                            + HostSettings.of(host.address(), seen)
+                                    .set(AdvisedSetting.WAL_DIR, "/wal/etcd")
+                                    .toClause() + ".")));
         }
         var data = host.data();
         return refusals.refuseIf(
@@ -191,7 +194,7 @@ public final class HostGuards {
                 "The settings of " + unit.name() + " on " + host.address()
                         + " do not give an absolute path for the data directory.",
                 Remedy.beforeAskingAgain(HostSettings.of(host.address(), seen)
-                        .setOutsideScript("data-dir", "PATH")
+                        .setOutsideScript(AdvisedSetting.DATA_DIR, "PATH")
                         .withSuffix(". PATH must be absolute, and name the directory where the data is now, if there is"
                                 + " any")
                         .toSentence(host.address())));

@@ -4,13 +4,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.runbooks.steps.BootstrapSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,16 +34,16 @@ final class ListenUrlValidator {
     static SettingEdit adviseCorrection(HostView.UnitFacts unit, HostSettings settings, Url peer, Url client) {
         var address = settings.host();
         var edits = new ArrayList<SettingEdit>();
-        for (var entry : List.of(Map.entry("peer", peer), Map.entry("client", client))) {
-            var url = entry.getValue();
-            var listen = "listen-" + entry.getKey() + "-urls";
-            var advertise = url.equals(peer) ? "initial-advertise-peer-urls" : "advertise-client-urls";
+        for (var url : List.of(peer, client)) {
+            var listen = url.equals(peer) ? AdvisedSetting.LISTEN_PEER_URLS : AdvisedSetting.LISTEN_CLIENT_URLS;
+            var advertise = url.equals(peer)
+                    ? AdvisedSetting.INITIAL_ADVERTISE_PEER_URLS
+                    : AdvisedSetting.ADVERTISE_CLIENT_URLS;
             var bindable = address.isIpAddress() ? address.value() : "0.0.0.0";
-            checkListens(unit, SettingNames.toVariable(listen), address, url)
-                    .ifPresent(
-                            _ -> edits.add(settings.locate(listen).set(new Url(url.scheme(), bindable, url.port()))));
-            checkAdvertises(unit, SettingNames.toVariable(advertise), url)
-                    .ifPresent(_ -> edits.add(settings.locate(advertise).set(url)));
+            checkListens(unit, SettingNames.toVariable(listen.flag()), address, url)
+                    .ifPresent(_ -> edits.add(settings.set(listen, new Url(url.scheme(), bindable, url.port()))));
+            checkAdvertises(unit, SettingNames.toVariable(advertise.flag()), url)
+                    .ifPresent(_ -> edits.add(settings.set(advertise, url)));
         }
         return edits.stream().reduce(SettingEdit::and).orElseThrow();
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,10 @@ record PeerUrlFinder(Address host, ClusterState seen) {
 
     /// Returns the edit after which `find` has an answer. Its value is the word URL.
     String describeEdit() {
-        var flag = findDoubtfulUrl().isPresent() ? ADVERTISE_FLAG : LISTEN_FLAG;
-        return HostSettings.of(host, seen).setOutsideScript(flag, "URL").toSentence(host);
+        var setting = findDoubtfulUrl().isPresent()
+                ? AdvisedSetting.INITIAL_ADVERTISE_PEER_URLS
+                : AdvisedSetting.LISTEN_PEER_URLS;
+        return HostSettings.of(host, seen).setOutsideScript(setting, "URL").toSentence(host);
     }
 
     /// Says what to write in place of that word.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Refusal;
@@ -65,8 +66,7 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
         var why = "The new member on " + at + " may replay the whole Raft log, outgrow its quota of "
                 + Amounts.bytes(quota) + " and raise NOSPACE. ";
         var raise = HostSettings.of(place.host())
-                        .locate("quota-backend-bytes")
-                        .set(2 * replay.peakBytes())
+                        .set(AdvisedSetting.QUOTA_BACKEND_BYTES, 2 * replay.peakBytes())
                         .withPrefix("raise quota-backend-bytes: ")
                         .toSentence(at)
                 + " Then ask again.";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.PodFacts;
@@ -20,6 +21,7 @@ import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,13 +77,25 @@ final class SettingQuestionTest {
                 scene(Flavor.CONFIG_FILE),
                 "auto-compaction 8",
                 "grpc-keepalive-timeout 30s",
-                "log-outputs stderr");
+                "log-outputs stderr",
+                "peer-cert-allowed-cn etcd,peer",
+                "socket-reuse-port on");
+        ask("a file of etcd 3.6", scene(Flavor.CONFIG_FILE, "3.6.5"), "auto-compaction 8");
+        ask("a file of etcd 3.5.14", scene(Flavor.CONFIG_FILE, "3.5.14"), "peer-cert-allowed-cn etcd");
+        ask("a retention without a mode", withKey("auto-compaction-retention", "8"), "auto-compaction 8");
+        ask("etcd 3.2", scene(Flavor.ETCD, "3.2.21"), "auto-compaction on");
+        ask(
+                "etcd 3.7 with an old variable",
+                scene(Flavor.ETCD, "3.7.4")
+                        .host(1, host -> host.environment.put("ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME", "1h")),
+                "corrupt-check-time 1h");
         ask(
                 "one host has it",
                 scene(Flavor.ETCD).host(2, host -> host.environment.put("ETCD_ELECTION_TIMEOUT", "5000")),
                 "election-timeout 5s");
         ask("one host is unread", scene(Flavor.ETCD).withoutHost(3), "heartbeat 200ms");
         ask("no login", new Ward().withoutSsh().seen(), "quota 4g");
+        ask("no login", new Ward().withoutSsh().seen(), "auto-compaction on", "peer-crl-file /etc/crl.pem");
         ask("kubeadm", kubeadm(), "quota 4g");
         ask("kubeadm, degraded", kubeadm().silent(2), "quota 4g");
         ask("pods", pods(), "quota 4g");
@@ -102,7 +116,14 @@ final class SettingQuestionTest {
                 "by revision",
                 scene(Flavor.ETCD).host(1, host -> host.environment.put("ETCD_AUTO_COMPACTION_MODE", "revision")),
                 "auto-compaction on");
-        ask("etcd 3.6", scene(Flavor.ETCD).version(1, "3.6.5"), "enable-v2 on", "initial-corrupt-check on");
+        ask("etcd 3.6", scene(Flavor.ETCD, "3.6.5"), "enable-v2 on", "initial-corrupt-check on");
+        ask("etcd 3.5.16", scene(Flavor.ETCD), "max-learners 2");
+        ask("etcd 3.5.7", scene(Flavor.ETCD, "3.5.7"), "tls-min-version TLS1.3");
+        ask("a patch from the future", scene(Flavor.ETCD, "3.5.99"), "max-learners 2");
+        ask("a file from the future", scene(Flavor.CONFIG_FILE, "3.8.0"), "max-learners 2", "peer-crl-file /crl.pem");
+        ask("a downgrade is installed", scene(Flavor.ETCD).version(1, "3.6.5"), "max-learners 2");
+        ask("a key that etcd ignores", withKey("client-crl-file", "/etc/crl.pem"), "client-crl-file /etc/crl.pem");
+        ask("a file of etcd 3.4", scene(Flavor.CONFIG_FILE, "3.4.23"), "peer-cert-allowed-cn etcd");
         ask(
                 "healthy",
                 scene(Flavor.ETCD),
@@ -126,7 +147,7 @@ final class SettingQuestionTest {
     @ValueSource(strings = {"discovery-password", "auth-token", "listen-client-urls", "snapshot-count"})
     void a_secret_is_not_shown(String flag) {
         var secret = "https://root:hunter2@host";
-        var seen = scene(Flavor.ETCD)
+        var seen = scene(Flavor.ETCD, "3.6.5")
                 .host(1, host -> host.environment.put(SettingNames.toVariable(flag), secret))
                 .state();
 
@@ -147,7 +168,20 @@ final class SettingQuestionTest {
     }
 
     private static Scene scene(Flavor flavor) {
-        return new SceneFactory(flavor, "http", "3.5.16").of(3);
+        return scene(flavor, "3.5.16");
+    }
+
+    private static Scene scene(Flavor flavor, String version) {
+        return new SceneFactory(flavor, "http", version).of(3);
+    }
+
+    private static Scene withKey(String key, String value) {
+        return scene(Flavor.CONFIG_FILE).host(1, host -> {
+            var file = host.configFile.orElseThrow();
+            var settings = new TreeMap<>(file.settings());
+            settings.put(key, value);
+            host.configFile = Optional.of(new HostView.ConfigFile(file.path(), file.text(), settings));
+        });
     }
 
     private static Scene kubeadm() {

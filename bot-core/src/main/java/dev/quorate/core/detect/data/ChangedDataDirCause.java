@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -56,7 +57,7 @@ public final class ChangedDataDirCause implements HostCause {
 
     private static Finding toFinding(ObservedHost host, String present, String former) {
         var cures = new HostCures(host);
-        var byHand = cures.editSettings(settings -> settings.locate("data-dir").set(former)).stream()
+        var byHand = cures.editSettings(settings -> settings.set(AdvisedSetting.DATA_DIR, former)).stream()
                 .filter(cure -> cure instanceof Cure.ByHand || cure.isStop());
         var start = cures.startMember("Then let me check the data and start etcd.");
         var summary = "etcd is down on " + host.address() + " because its data-dir was changed to " + present

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -10,7 +11,7 @@ import java.util.Optional;
 
 /// Names the settings that keep a database from filling up again, and where a member has them.
 public final class CompactionAdvice {
-    private static final String RETENTION = "ETCD_AUTO_COMPACTION_RETENTION";
+    private static final String RETENTION = "auto-compaction-retention";
 
     private static final String QUOTA = "quota-backend-bytes";
 
@@ -27,7 +28,7 @@ public final class CompactionAdvice {
         return findRetention(seen)
                 .map(kept -> "etcd compacts by itself, with a retention of " + Formats.sanitizeName(kept)
                         + ". If the database fills again, lower "
-                        + settings.locate("auto-compaction-retention").describe() + ", or raise the quota.")
+                        + settings.locate(RETENTION).describe() + ", or raise the quota.")
                 .orElseGet(() -> (member.unit().isPresent() ? "" : "I cannot see whether auto-compaction is on. ")
                         + adviseAutoCompaction(settings));
     }
@@ -44,9 +45,7 @@ public final class CompactionAdvice {
 
     static String adviseAutoCompaction(HostSettings settings) {
         return "To keep the database small, on every member "
-                + settings.locate("auto-compaction-retention")
-                        .withoutLines()
-                        .set("1h")
+                + settings.setEverywhere(AdvisedSetting.AUTO_COMPACTION_RETENTION, "1h")
                         .toClause()
                 + ". Restart the members one at a time. etcd then keeps one hour"
                 + " of key history.";
@@ -54,11 +53,7 @@ public final class CompactionAdvice {
 
     public static Optional<String> findRetention(ClusterState seen) {
         return seen.hosts().stream()
-                .flatMap(host -> host
-                        .unit()
-                        .flatMap(unit -> unit.setting(RETENTION))
-                        .or(() -> host.pod().flatMap(pod -> pod.template().setting(RETENTION)))
-                        .stream())
+                .flatMap(host -> HostSettings.of(host.address(), seen).writer().findValueInForce(RETENTION).stream())
                 .filter(retention -> retention.matches(".*[1-9].*"))
                 .findFirst();
     }

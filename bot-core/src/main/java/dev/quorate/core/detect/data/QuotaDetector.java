@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
@@ -45,7 +46,7 @@ public final class QuotaDetector implements Detector {
             Severity.NOTE,
             "The database grows although the number of keys does not.",
             "Nothing compacts the history of the keys.",
-            "Set `--auto-compaction-retention` on every member.");
+            "`setting auto-compaction on` shows the lines to write on every member.");
     static final Code FREE_PAGES = new Code(
             "mostly-free-pages",
             Layer.CLUSTER,
@@ -175,7 +176,7 @@ public final class QuotaDetector implements Detector {
         var at = member.host();
         var cures = new ArrayList<Cure>();
         if (member.unit().filter(unit -> unit.quota() > fullest.bytes()).isEmpty()) {
-            var edit = member.settings().locate("quota-backend-bytes").set(2 * fullest.bytes());
+            var edit = member.settings().set(AdvisedSetting.QUOTA_BACKEND_BYTES, 2 * fullest.bytes());
             cures.add(edit.withPrefix("raise quota-backend-bytes: ")
                     .toCure(at)
                     .withPrefix("The quota of " + at + " was lowered below the size of its database. "));

@@ -45,25 +45,21 @@ public record ConfiguredSetting(String flag, Address host, ClusterState seen) {
 
     /// Whether the bot can tell the value, or that there is none.
     public boolean isKnown() {
-        return findUnit().isPresent()
+        return isShownByUnit()
                 || value().isPresent()
                 || seen.pod(host).filter(this::leavesUnset).isPresent();
     }
 
-    /// Returns empty if it is not set, or not known. The value may be a secret.
+    /// Returns empty if it is not set, not known, or set in a form that etcd ignores. The value may be a secret.
     public Optional<String> value() {
-        return findUnit()
-                .flatMap(this::readFrom)
-                .or(() -> seen.pod(host)
-                        .map(PodFacts::template)
-                        .filter(template -> template.setting("ETCD_CONFIG_FILE").isEmpty())
-                        .flatMap(template -> template.setting(SettingNames.toVariable(flag))));
+        return isShown() ? HostSettings.of(host, seen).writer().findValueInForce(flag) : Optional.empty();
     }
 
     /// Returns the words that follow "is", for a setting that is known.
     public String describe() {
+        var unset = isIgnored() ? "written in a form that etcd does not use" : "not set";
         return value().map(value -> format(value).orElse("set, in a form that I do not show"))
-                .orElse("not set, so it has the default"
+                .orElse(unset + ", so it has the default"
                         + (DEFAULTS.containsKey(flag) ? ", " + DEFAULTS.get(flag) : ""));
     }
 
@@ -99,16 +95,17 @@ public record ConfiguredSetting(String flag, Address host, ClusterState seen) {
         return new ConfiguredSetting("auto-compaction-mode", host, seen).value().equals(Optional.of("revision"));
     }
 
-    private Optional<HostView.UnitFacts> findUnit() {
-        return EtcdCommand.findUnitShowing(flag, host, seen);
+    private boolean isIgnored() {
+        return isShown() && HostSettings.of(host, seen).writer().isIgnored(flag);
     }
 
-    private Optional<String> readFrom(HostView.UnitFacts unit) {
-        var name = unit.configFile().isPresent() ? SettingNames.toConfigKey(flag) : flag;
-        // A switch at the end of the command line has no value.
-        return unit.setting(SettingNames.toVariable(name))
-                .map(value -> value.isEmpty() && EtcdCommand.flags(unit).contains(flag) ? "true" : value)
-                .filter(value -> !value.isEmpty());
+    private boolean isShown() {
+        return isShownByUnit() || seen.pod(host).isPresent();
+    }
+
+    private boolean isShownByUnit() {
+        return EtcdCommand.findUnitShowing(HostSettings.of(host, seen).writer().findName(flag), host, seen)
+                .isPresent();
     }
 
     /// A script or a configuration file may set what the pod's template does not show.

@@ -14,12 +14,19 @@ import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.facts.SettingPlace.Spot;
 import dev.quorate.core.detect.facts.SettingPlace.Syntax;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingTable;
+import dev.quorate.core.settings.SettingUnits;
+import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.settings.SettingWriter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,11 +36,20 @@ import java.util.stream.Stream;
 /// The unit's effective values decide the form: with a configuration file etcd ignores flags and variables, and it
 /// refuses a flag beside its variable. The host's `lines` then tell the file. If they were not read, a `grep` does.
 ///
+/// - `release`: of the etcd that will read an edit
 /// - `willBeStopped`: whether `stop member` comes before the edit, and moves a static pod's manifest aside
-public record HostSettings(Address host, Optional<HostView> view, List<SettingLine> lines, boolean willBeStopped) {
+public record HostSettings(
+        Address host,
+        Optional<HostView> view,
+        Optional<Version> release,
+        List<SettingLine> lines,
+        boolean willBeStopped) {
     private static final Pattern UNIT_FILE = Pattern.compile(".*\\.(service|container)(\\.d/.*\\.conf)?");
 
     private static final Pattern NAMED_SETTING = Pattern.compile("(?:ETCD_|(?<![\\w-])--?)([A-Za-z][\\w-]*)");
+
+    /// As in `cannot unmarshal number into Go struct field configYAML.Config.name of type string`.
+    private static final Pattern MISTYPED_KEY = Pattern.compile("\\.((?:[a-z-]+\\.)?[a-z0-9-]+) of type");
 
     /// An upgrade or a boot writes these files anew.
     private static final Pattern OVERWRITTEN_FILE = Pattern.compile("/(usr/lib|usr/share|lib|run)/.*|.*[*?].*");
@@ -44,11 +60,22 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
 
     public static HostSettings of(Address host, ClusterState seen) {
         var lines = seen.exam().of(host).map(exam -> exam.lookups().settingLines());
-        return new HostSettings(host, seen.host(host), lines.orElse(List.of()), false);
+        return new HostSettings(host, seen.host(host), findRelease(host, seen), lines.orElse(List.of()), false);
     }
 
     public static HostSettings of(HostView view) {
-        return new HostSettings(view.address(), Optional.of(view), List.of(), false);
+        var installed = view.seen().flatMap(HostView.Facts::etcdVersion);
+        return new HostSettings(view.address(), Optional.of(view), installed, List.of(), false);
+    }
+
+    /// The next start runs what is installed. A member that tells nothing is taken to be like the others.
+    private static Optional<Version> findRelease(Address host, ClusterState seen) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::etcdVersion)
+                .or(() -> seen.findAnswerAt(host).map(answer -> answer.status().version()))
+                .or(() -> seen.answered().stream()
+                        .map(answer -> answer.status().version())
+                        .min(Comparator.naturalOrder()));
     }
 
     /// Lists the files that may hold a unit's settings. A later one overrides an earlier one.
@@ -68,12 +95,12 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
     }
 
     HostSettings afterStop() {
-        return new HostSettings(host, view, lines, true);
+        return new HostSettings(host, view, release, lines, true);
     }
 
     /// For a text of a plan, whose digest must not depend on what only a diagnosis reads.
     public HostSettings withoutLines() {
-        return new HostSettings(host, view, List.of(), willBeStopped);
+        return new HostSettings(host, view, release, List.of(), willBeStopped);
     }
 
     /// Finds a setting of etcd. `flag` has no dashes in front.
@@ -97,16 +124,79 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
                 : locateVariable(variable);
     }
 
+    /// Returns the edit that gives a setting this value, which is written as for a flag.
+    public SettingEdit set(AdvisedSetting setting, Object value) {
+        return write(setting.flag(), value.toString(), this::locate);
+    }
+
+    /// For advice about all members, whose files are alike but for the numbers of their lines.
+    public SettingEdit setEverywhere(AdvisedSetting setting, Object value) {
+        return write(setting.flag(), value.toString(), name -> locate(name).withoutLines());
+    }
+
+    /// For a setting that a person or an error of etcd has named.
+    public SettingEdit setNamed(String setting, String value) {
+        return write(setting, value, this::locate);
+    }
+
+    /// For a variable that stands for no flag, such as `NO_PROXY`.
+    public SettingEdit setVariable(String name, String value) {
+        return locateVariable(name).set(value);
+    }
+
     /// Returns the edit that sets a value which the bot must be able to read. It cannot read one in a script.
-    public SettingEdit setOutsideScript(String flag, Object value) {
-        var variable = SettingNames.toVariable(flag);
+    public SettingEdit setOutsideScript(AdvisedSetting setting, Object value) {
+        var flag = setting.flag();
         var unit = findUnit().filter(one -> findConfigFile(one).isEmpty()).orElse(null);
-        if (unit != null && (isInScript("--" + flag) || isInScript(variable))) {
-            var addition = locateNewVariable(variable, List.of(), unit).set(value);
+        if (unit != null && (isInScript("--" + flag) || isInScript(SettingNames.toVariable(flag)))) {
+            var addition = write(
+                    flag, value.toString(), name -> locateNewVariable(SettingNames.toVariable(name), List.of(), unit));
             return locate(flag).remove().and(addition);
         }
         var mayHaveScript = unit != null && EtcdCommand.of(unit).isEmpty();
-        return locate(flag).set(value).withSuffix(mayHaveScript ? ", and take it out of any wrapper script" : "");
+        return set(setting, value).withSuffix(mayHaveScript ? ", and take it out of any wrapper script" : "");
+    }
+
+    /// Returns the writer for this member's release and syntax.
+    public SettingWriter writer() {
+        return new SettingWriter(release.map(Version::toString), locate("name").isYamlKey(), this::findValue);
+    }
+
+    /// For a member whose files the bot cannot see: the lines to write if it has a configuration file, or if not.
+    public List<SettingWriter.Line> listLinesIf(boolean hasFile, String setting, String value) {
+        return SettingWriter.ofUnread(release.map(Version::toString), hasFile).listLines(setting, value);
+    }
+
+    private SettingEdit write(String setting, String value, Function<String, SettingPlace> findPlace) {
+        return switch (writer().write(setting, value)) {
+            case SettingWriter.Written(var written) ->
+                written.stream()
+                        .map(line -> findPlace.apply(line.name()).set(line.value()))
+                        .reduce(SettingEdit::and)
+                        .orElseThrow()
+                        .withSuffix(describeCompanionsInFile(setting, value));
+            case SettingWriter.Refused(var why, var wayOut) -> new SettingEdit(wayOut + ", because " + why, List.of());
+        };
+    }
+
+    /// Whoever copies a flag into a configuration file must learn what else that file needs.
+    private String describeCompanionsInFile(String setting, String value) {
+        var isSeen = findUnit().isPresent() || view.flatMap(HostView::pod).isPresent();
+        var inFile = listLinesIf(true, setting, value);
+        return isSeen || inFile.size() < 2 ? "" : " (in a YAML file: " + SettingWriter.Line.describeKeys(inFile) + ")";
+    }
+
+    /// Returns what the member has under this flag or key. A switch at the end of the command line has no value.
+    private Optional<String> findValue(String name) {
+        var variable = SettingNames.toVariable(name);
+        return findUnit()
+                .flatMap(unit -> unit.setting(variable)
+                        .map(value -> value.isEmpty() && EtcdCommand.flags(unit).contains(name) ? "true" : value))
+                .or(() -> view.flatMap(HostView::pod)
+                        .map(PodFacts::template)
+                        .filter(template -> template.setting("ETCD_CONFIG_FILE").isEmpty())
+                        .flatMap(template -> template.setting(variable)))
+                .filter(value -> !value.isEmpty());
     }
 
     /// Finds a flag that is on etcd's command line.
@@ -150,6 +240,11 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
 
     /// Returns the correction of the setting that an error of etcd names.
     public SettingEdit correctNamedIn(String error) {
+        var key = MISTYPED_KEY.matcher(error);
+        var mistyped = key.find() ? SettingTable.findSettingOfKey(key.group(1)) : Optional.<String>empty();
+        if (mistyped.isPresent()) {
+            return correctType(mistyped.get(), findValue(key.group(1)).orElse(""));
+        }
         return NAMED_SETTING
                 .matcher(error)
                 .results()
@@ -158,6 +253,17 @@ public record HostSettings(Address host, Optional<HostView> view, List<SettingLi
                 .findFirst()
                 .map(flag -> locate(flag).change("correct"))
                 .orElseGet(() -> edit("correct that setting"));
+    }
+
+    /// Writes a key's value again, in the type that etcd wants. One that may be a secret is not repeated.
+    private SettingEdit correctType(String setting, String written) {
+        var value = SettingUnits.convert(setting, written);
+        var isText = FlagKind.of(setting).equals(Optional.of(FlagKind.TEXT));
+        var isUsable = SettingValues.findCorrection(setting, value).isEmpty()
+                && (!isText || SettingValues.isSafeToShow(setting, value));
+        return isUsable
+                ? setNamed(setting, value)
+                : setNamed(setting, "VALUE").withSuffix(", with your value in place of the capitals");
     }
 
     /// Returns an edit of settings that cannot be named, in the files from which etcd gets any.

@@ -64,12 +64,12 @@ public record SettingPlace(String name, Syntax syntax, List<Spot> definitions, S
     }
 
     /// Whether it is a key of etcd's configuration file.
-    public boolean isYamlKey() {
+    boolean isYamlKey() {
         return syntax == Syntax.KEY || syntax == Syntax.NESTED_KEY;
     }
 
-    /// Returns the edit that gives it this value, which must need no quotes.
-    public SettingEdit set(Object value) {
+    /// Returns the edit that gives it this value, which is ready for this syntax.
+    SettingEdit set(Object value) {
         var dot = name.indexOf('.');
         var key = name.substring(dot + 1);
         var block = name.substring(0, Math.max(0, dot));

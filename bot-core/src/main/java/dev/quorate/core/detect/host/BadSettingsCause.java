@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -28,6 +29,10 @@ public final class BadSettingsCause implements HostCause {
     private static final LogPattern BAD_CIPHERS_LINE = LogPattern.of(
                     "missing an HTTP/2-required", "^panic: runtime error: invalid memory address")
             .orFrom("Go v1.26.8 net/tcpsock.go", "^accept tcp \\S+ use of closed network connection");
+    private static final LogPattern NO_MODE_LINE =
+            LogPattern.from("etcd v3.4.23 etcdserver/api/v3compactor/compactor.go", "unsupported compaction mode");
+    private static final LogPattern MISTYPED_KEY_LINE =
+            LogPattern.from("Go v1.26.8 encoding/json/decode.go", "into Go struct field \\S+ of type");
     private static final LogPattern IP_EXPECTED_LINE = LogPattern.of("expected IP in URL for binding");
     private static final LogPattern JOIN_ERROR_LINE = LogPattern.of(
                     "error validating peerURLs",
@@ -91,6 +96,12 @@ public final class BadSettingsCause implements HostCause {
                                         .change("add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to"))
                         .filter(_ -> lacksCipher(host)))
                 .or(() -> errors.findBadSetting(
+                                NO_MODE_LINE,
+                                BAD_VALUE,
+                                "its configuration file has auto-compaction-retention without auto-compaction-mode",
+                                settings -> settings.set(AdvisedSetting.AUTO_COMPACTION_MODE, "periodic"))
+                        .filter(_ -> host.settings().writer().exitsForLackOfMode()))
+                .or(() -> errors.findBadSetting(
                         IP_EXPECTED_LINE,
                         BAD_VALUE,
                         "a listen URL has a host name, and etcd needs an IP address there",
@@ -107,6 +118,7 @@ public final class BadSettingsCause implements HostCause {
 
     private static String findRefusals(LogLine line) {
         return StartFailures.BAD_VALUE_LINE
+                .or(MISTYPED_KEY_LINE)
                 .findAll(line)
                 .map(MatchResult::group)
                 .collect(Collectors.joining(" "));

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -20,7 +21,6 @@ import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -143,12 +143,13 @@ public final class MissingFileCause implements HostCause {
     }
 
     private static SettingEdit adviseOnHalfPair(ObservedHost host, HostSettings settings) {
-        var halves = Map.of("cert-file", "key-file", "key-file", "cert-file");
-        return Stream.of("", "peer-")
-                .flatMap(prefix -> halves.entrySet().stream()
-                        .filter(half ->
-                                hasFile(host, prefix + half.getKey()) && !hasFile(host, prefix + half.getValue()))
-                        .map(half -> settings.locate(prefix + half.getValue()).set("PATH")))
+        var pairs = Stream.of(
+                List.of(AdvisedSetting.CERT_FILE, AdvisedSetting.KEY_FILE),
+                List.of(AdvisedSetting.PEER_CERT_FILE, AdvisedSetting.PEER_KEY_FILE));
+        return pairs.filter(pair -> pair.stream().anyMatch(half -> hasFile(host, half.flag())))
+                .flatMap(List::stream)
+                .filter(half -> !hasFile(host, half.flag()))
+                .map(half -> settings.set(half, "PATH"))
                 .reduce(SettingEdit::and)
                 .map(edit -> edit.withSuffix(", with the file's path for PATH"))
                 .orElseGet(() ->
@@ -275,8 +276,7 @@ public final class MissingFileCause implements HostCause {
                         BAD_ARCH_LINE,
                         CANNOT_RUN_PROGRAM,
                         "this version does not officially support the host's CPU architecture",
-                        settings -> settings.locateVariable("ETCD_UNSUPPORTED_ARCH")
-                                .set("ARCH")
+                        settings -> settings.setVariable("ETCD_UNSUPPORTED_ARCH", "ARCH")
                                 .withSuffix(", with the architecture that the log names for ARCH")))
                 .or(() -> errors.find(
                         SPAWN_ERROR_LINE,

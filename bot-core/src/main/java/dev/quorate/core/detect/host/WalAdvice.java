@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam.DataPart;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
@@ -32,10 +33,14 @@ record WalAdvice(ObservedHost host) {
 
     /// The setting that decides its size, as a flag.
     String limitingFlag() {
+        return findLimit().flag();
+    }
+
+    private AdvisedSetting findLimit() {
         var maxWals = readNumber("ETCD_MAX_WALS").orElse(DEFAULT_MAX_WALS);
         var isKept =
                 maxWals == 0 || (maxWals > DEFAULT_MAX_WALS && bytes() / FullDiskCause.WAL_FILE_BYTES <= maxWals + 2);
-        return isKept ? "max-wals" : "snapshot-count";
+        return isKept ? AdvisedSetting.MAX_WALS : AdvisedSetting.SNAPSHOT_COUNT;
     }
 
     /// Returns whole sentences.
@@ -67,15 +72,15 @@ record WalAdvice(ObservedHost host) {
             return List.of(new Cure.ByHand(setting.describe() + " is low already. If etcd on " + host.address()
                     + " has not been restarted since it was set, restart it. " + warning));
         }
+        var edit = host.settings().setEverywhere(findLimit(), value);
         if (host.hasUnit(unit -> unit.supervisor().restartsOnEdit())) {
-            return List.of(
-                    new Cure.ByHand("On every member, " + setting.set(value).toClause()
-                            + ". kubelet restarts etcd as soon as the manifest changes, so edit one host at a time,"
-                            + " and ask `health` in between. "
-                            + warning));
+            return List.of(new Cure.ByHand("On every member, " + edit.toClause()
+                    + ". kubelet restarts etcd as soon as the manifest changes, so edit one host at a time,"
+                    + " and ask `health` in between. "
+                    + warning));
         }
         return List.of(
-                new Cure.ByHand("On every member, " + setting.set(value).toClause() + ". " + warning),
+                new Cure.ByHand("On every member, " + edit.toClause() + ". " + warning),
                 new Cure.Command(
                         "Then restart the members. etcd deletes the old files within a minute of its next write.",
                         BotCommand.RESTART_MEMBERS));

@@ -76,7 +76,7 @@ public final class WebProxyCause implements HostCause {
         var name = findVariable(unit, "NO_PROXY");
         Function<HostSettings, SettingEdit> edit = settings -> name.isPresent()
                 ? settings.locateVariable(name.get()).change("add " + hosts + " to the variable")
-                : settings.locateVariable("NO_PROXY").set(hosts);
+                : settings.setVariable("NO_PROXY", hosts);
         var refusal = mayBeTakenForRemoved(host, unit, proxied)
                 ? PROXY_ERROR_LINE.or(REFUSED_AS_REMOVED_LINE)
                 : PROXY_ERROR_LINE;

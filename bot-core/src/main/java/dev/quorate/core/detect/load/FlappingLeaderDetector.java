@@ -1,6 +1,8 @@
 package dev.quorate.core.detect.load;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -47,12 +49,6 @@ public final class FlappingLeaderDetector implements Detector {
         }
         var last = electionHistory.lastElectionEvidence();
         var calm = electionHistory.isLeaderStable();
-        var old = seen.answered().stream()
-                .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
-        var preVote = old
-                ? " Also set --pre-vote, so that a member that was cut off cannot force an election when"
-                        + " it returns."
-                : "";
         var isMeasured =
                 members.stream().anyMatch(member -> member.vitals().gained().isPresent());
         return List.of(LEADER_FLAPPING
@@ -72,6 +68,18 @@ public final class FlappingLeaderDetector implements Detector {
                                 .locate("election-timeout")
                                 .withoutLines()
                                 .describe() + " on every member."
-                        + preVote)));
+                        + advisePreVote(members))));
+    }
+
+    /// etcd 3.4 is the only release that has it and leaves it off.
+    private static String advisePreVote(List<ObservedMember> members) {
+        return members.stream()
+                .map(ObservedMember::settings)
+                .filter(settings -> settings.release().stream().anyMatch(new Version(3, 4, 0)::sameMinor))
+                .findFirst()
+                .map(settings -> " With pre-vote, a member that was cut off cannot force an election when it returns."
+                        + " To turn it on, "
+                        + settings.setEverywhere(AdvisedSetting.PRE_VOTE, true).toClause() + ".")
+                .orElse("");
     }
 }

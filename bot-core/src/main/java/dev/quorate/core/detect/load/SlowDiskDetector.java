@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
@@ -66,9 +67,7 @@ public final class SlowDiskDetector implements Detector {
         var most = 2 * slow >= seen.endpoints().size();
         var ease = new Cure.ByHand("Until then, a longer election timeout makes elections rarer. On every member, "
                 + member.settings()
-                        .locate("election-timeout")
-                        .withoutLines()
-                        .set(5000)
+                        .setEverywhere(AdvisedSetting.ELECTION_TIMEOUT, 5000)
                         .toClause() + ".");
         return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
                 .as(rateSeverity(member))

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -246,8 +247,9 @@ public final class ClientUrlDetector implements Detector {
         Cure adviseEdit() {
             var example = listenUrls().stream().findFirst().orElse(dialedUrl());
             return observed.settings()
-                    .locate("advertise-client-urls")
-                    .set(new Url(example.scheme(), member.where(), example.port()))
+                    .set(
+                            AdvisedSetting.ADVERTISE_CLIENT_URLS,
+                            new Url(example.scheme(), member.where(), example.port()))
                     .withSuffix(", or use another URL that clients can reach")
                     .toCure(member.address());
         }

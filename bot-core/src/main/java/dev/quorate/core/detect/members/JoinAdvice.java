@@ -9,11 +9,16 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingWriter;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,19 +113,32 @@ public record JoinAdvice(UnstartedMember unstarted) {
                 .flatMap(
                         one -> one.peerUrls().stream().map(url -> (one.equals(member) ? name : one.name()) + "=" + url))
                 .collect(Collectors.joining(","));
+        var values = new EnumMap<>(Map.of(
+                AdvisedSetting.NAME,
+                name,
+                AdvisedSetting.INITIAL_CLUSTER,
+                seats,
+                AdvisedSetting.INITIAL_CLUSTER_STATE,
+                "existing"));
         return List.of(
                 new Cure.ByHand(
                         "If " + name + " exists, start etcd there with an empty data directory. This loses no data. I"
                                 + " cannot see its settings. If it runs with --config-file, replace these keys in that"
                                 + " file:",
-                        "name: \"" + name + "\"",
-                        "initial-cluster: \"" + seats + "\"",
-                        "initial-cluster-state: existing"),
+                        listLines(values, true)
+                                .map(line -> line.name() + ": " + line.value())
+                                .toList()),
                 new Cure.ByHand(
                         "Otherwise replace these variables in its unit or its environment file, or the flags of the"
                                 + " same names:",
-                        "ETCD_NAME=" + name,
-                        "ETCD_INITIAL_CLUSTER=" + seats,
-                        "ETCD_INITIAL_CLUSTER_STATE=existing"));
+                        listLines(values, false)
+                                .map(line -> SettingNames.toVariable(line.name()) + "=" + line.value())
+                                .toList()));
+    }
+
+    private static Stream<SettingWriter.Line> listLines(Map<AdvisedSetting, String> values, boolean hasFile) {
+        var writer = SettingWriter.ofUnread(Optional.empty(), hasFile);
+        return values.entrySet().stream()
+                .flatMap(one -> writer.listLines(one.getKey().flag(), one.getValue()).stream());
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -53,10 +54,7 @@ public final class JsonGatewayDetector implements Detector {
         if (!unset.isEmpty()) {
             var first = unset.getFirst();
             var ending = first.restartsOnEdit() ? ". Edit one host at a time: kubelet restarts etcd at once." : ".";
-            var edit = first.settings()
-                    .locate("enable-grpc-gateway")
-                    .withoutLines()
-                    .set(true);
+            var edit = first.settings().setEverywhere(AdvisedSetting.ENABLE_GRPC_GATEWAY, true);
             finding = finding.curedBy(
                     new Cure.ByHand("If a client needs it, on " + listHosts(unset) + " " + edit.toClause() + ending));
         }

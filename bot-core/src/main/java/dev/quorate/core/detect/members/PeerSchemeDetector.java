@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
@@ -144,8 +145,7 @@ public final class PeerSchemeDetector implements Detector {
         var summary = host + " listens for its peers with "
                 + one.own().getFirst().scheme() + ", but they connect to it with " + one.calledScheme() + ".";
         var listen = member.settings()
-                .locate("listen-peer-urls")
-                .set(urls)
+                .set(AdvisedSetting.LISTEN_PEER_URLS, urls)
                 .withSuffix(
                         one.calledScheme().equals("http")
                                 ? ". That traffic is not encrypted"

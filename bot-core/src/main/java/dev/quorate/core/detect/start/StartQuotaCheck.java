@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartTrial.Lack;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.Comparator;
@@ -134,7 +135,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private String adviseRaise(long wanted) {
-        var edit = host.settings().setOutsideScript("quota-backend-bytes", wanted);
+        var edit = host.settings().setOutsideScript(AdvisedSetting.QUOTA_BACKEND_BYTES, wanted);
         return "raise quota-backend-bytes: " + edit.toClause() + ".";
     }
 

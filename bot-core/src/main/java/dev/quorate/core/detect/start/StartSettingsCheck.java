@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.SettingEdit;
@@ -43,7 +44,8 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return checkConfigFile()
                 .or(this::checkRemovedFlags)
                 .or(this::checkDuplicates)
-                .or(this::checkLateParsedSettings);
+                .or(this::checkLateParsedSettings)
+                .or(this::checkCompactionMode);
     }
 
     private Optional<Lack> checkUnitEnabled() {
@@ -134,6 +136,17 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .or(() -> checkFormat("ETCD_CIPHER_SUITES", SettingValues::isCipherList, cipherForm)
                         .filter(_ -> unit.configFile().isEmpty()
                                 && listenUrls().anyMatch(url -> url.scheme().equals("https"))));
+    }
+
+    /// etcd gets to this only after it has opened its data, too.
+    private Optional<Lack> checkCompactionMode() {
+        var settings = host.settings();
+        if (!settings.writer().exitsForLackOfMode()) {
+            return Optional.empty();
+        }
+        return problemFixedByEdit(
+                "its configuration file has auto-compaction-retention without auto-compaction-mode",
+                settings.set(AdvisedSetting.AUTO_COMPACTION_MODE, "periodic"));
     }
 
     private Optional<Lack> checkFormat(String variable, Predicate<String> isValid, String what) {

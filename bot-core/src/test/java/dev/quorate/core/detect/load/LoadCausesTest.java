@@ -200,6 +200,8 @@ final class LoadCausesTest {
         }
 
         assertThat(ward.only("leader-flapping cluster").summary()).contains("4 leader elections");
+        var cure = ward.only("leader-flapping cluster").cures().getLast().words();
+        assertThat(cure.contains("ETCD_PRE_VOTE=true")).as(cure).isEqualTo(version.startsWith("3.4"));
         assertThat(ward.logs(2, 1, new Ward("3.4.23").line("MsgTimeoutNow")).found())
                 .isEmpty();
     }
