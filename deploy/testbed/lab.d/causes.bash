@@ -74,6 +74,16 @@ break_by_out_of_memory() {
   cause "$1" out-of-memory "the unit allows etcd too little memory to start" 'stop; set_unit [Service] LimitDATA=60M; start' stop
 }
 
+break_by_kill_repeatedly() {
+  needs_plain_unit
+  cause "$1" kill-repeatedly "etcd was killed four times, and serves again" 'set_unit [Service] Restart=always RestartSec=1; sleep 1
+    for count in 1 2 3 4; do
+      pkill -KILL -x etcd
+      until [ "$(systemctl show --property=NRestarts --value "$unit")" -ge "$count" ] && systemctl -q is-active "$unit"; do sleep 0.2; done
+      sleep 1
+    done'
+}
+
 break_by_duplicate_flag() {
   needs_plain_unit
   cause "$1" duplicate-flag "a flag and a variable both set the snapshot count" \

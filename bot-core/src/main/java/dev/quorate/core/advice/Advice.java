@@ -103,6 +103,8 @@ public record Advice(List<Finding> findings, Optional<Finding> first, Optional<C
         var others = findings.stream()
                 .filter(other -> other.matters()
                         && !Findings.isAboutSnapshots(other)
+                        && (other.subject() instanceof Subject.Host
+                                || !other.cures().isEmpty())
                         && !other.subject().equals(finding.subject()));
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))

@@ -278,23 +278,20 @@ final class AccessCausesTest {
 
     @Test
     void a_refusing_port_is_the_bots_trouble_only_if_the_peers_are_in_contact() {
-        var ward = new Ward().withoutSsh().silent(2, Silence.REFUSED).port(2, new Contact.Refused());
+        var ward = refusingSecond().withoutSsh();
         var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
 
         assertThat(ward.goes(1, contact, 0, 0).found()).isEmpty();
         ward.goes(1, contact, 1, 1).only("bot-blocked-from-client-port 10.0.1.2");
 
-        var stopping = new Ward()
-                .silent(2, Silence.REFUSED)
-                .port(2, new Contact.Refused())
-                .goes(1, contact, 1, 1);
+        var stopping = refusingSecond().goes(1, contact, 1, 1);
         stopping.scene.host(2, host -> host.activeState = "deactivating");
         assertThat(stopping.findings()).noneMatch(found -> found.layer() == Layer.BOT);
     }
 
     @Test
     void a_member_that_restarts_during_the_diagnosis_is_behind_no_firewall() {
-        var ward = new Ward().withoutSsh().silent(2, Silence.REFUSED).port(2, new Contact.Refused());
+        var ward = refusingSecond().withoutSsh();
         var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
 
         assertThat(ward.goes(1, contact, 0, 1).found())
@@ -311,10 +308,7 @@ final class AccessCausesTest {
     @Test
     void a_refusal_from_before_the_start_of_etcd_shows_no_firewall() {
         var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
-        var ward = new Ward()
-                .silent(2, Silence.REFUSED)
-                .port(2, new Contact.Refused())
-                .goes(1, contact, 1, 1);
+        var ward = refusingSecond().goes(1, contact, 1, 1);
 
         ward.examined(2, exam -> exam.with(processSince(Scene.AT.minusSeconds(60))))
                 .only("bot-blocked-from-client-port 10.0.1.2");
@@ -326,5 +320,14 @@ final class AccessCausesTest {
     private static HostExam.EtcdProcess processSince(Instant started) {
         return new HostExam.EtcdProcess(
                 1, HostExam.EtcdProcess.State.RUNNING, started, 1L << 20, 10, 1024, Optional.empty(), 0);
+    }
+
+    /// The second member refuses the bot. The first is in contact with the third.
+    private static Ward refusingSecond() {
+        var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(3) + "\"}";
+        return new Ward()
+                .silent(2, Silence.REFUSED)
+                .port(2, new Contact.Refused())
+                .goes(1, contact, 1, 1);
     }
 }

@@ -34,14 +34,14 @@ final class ServingMemberDetectorTest {
     }
 
     @Test
-    void the_files_of_a_stray_etcd_of_root_are_given_back_after_its_end() {
+    void the_files_of_a_stray_etcd_of_root_are_looked_at_after_its_end() {
         var ward = new Ward();
         ward.scene.host(2, host -> {
             hasStray(host);
             host.symptoms = host.symptoms.ownedBy(new TreeSet<>(List.of("root")));
         });
 
-        assertThat(lines(warnings(ward).getFirst())).containsSubsequence("kill 4711", "fix owner on 10.0.1.2");
+        assertThat(lines(warnings(ward).getFirst())).containsSubsequence("kill 4711", "diagnose 10.0.1.2");
     }
 
     @Test

@@ -110,7 +110,7 @@ record RecentStops(int count, Kind kind, Optional<LogLine> last) {
         if (served.isEmpty() || count < MIN_STOPS) {
             return Optional.empty();
         }
-        return Optional.of(new RecentStops(count, Kind.BY_ITSELF, Optional.of(backOff.line())));
+        return Optional.of(new RecentStops(count, Kind.BY_ITSELF, Optional.empty()));
     }
 
     /// The watch sees no host. Of a pod, Kubernetes tells whether its container has ended by itself.

@@ -71,7 +71,7 @@ public final class RepeatedStopDetector implements Detector {
                                 "journalctl --since -30min | grep -B 3 'Stopping.*[Ee]tcd' | tail -n 20"));
             case BY_ITSELF ->
                 addCause(
-                        finding.meaning("Expect it to stop again."),
+                        finding.meaning("Unless you have removed the cause, expect it to stop again."),
                         ObservedHost.at(at, member.seen()).orElseThrow());
         };
     }

@@ -82,7 +82,7 @@ public final class StrayEtcdCause implements HostCause {
         return cures;
     }
 
-    /// A process of root leaves files that the unit's user cannot write.
+    /// A process of root may leave files that the unit's user cannot write. It removes some at its end.
     private static List<Cure> adviseStart(ObservedHost host) {
         if (!host.isMember() || !host.hasWal()) {
             return List.of();
@@ -91,7 +91,7 @@ public final class StrayEtcdCause implements HostCause {
                 host.view().facts().wrongDataOwners().isEmpty()
                         ? new HostCures(host).startMember("Then let me check the data and start the unit.")
                         : new Cure.Command(
-                                "Then let me give its files back to " + host.etcdUser() + ", and start the unit.",
-                                BotCommand.fixOwner(host.address())));
+                                "Then let me see whether it has left files that " + host.etcdUser() + " cannot write.",
+                                BotCommand.diagnose(host.address())));
     }
 }
