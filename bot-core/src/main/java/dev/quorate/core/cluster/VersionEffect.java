@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The single table of version-specific etcd behavior that matters to a repair or an upgrade.
-/// docs/reference/versions.md shows
-/// the same rows.
+/// docs/reference/versions.md shows the same rows. `upgrade.KnownReleases` says up to which day they are known.
 ///
 /// - `effect`: a clause that follows `etcd 3.5.16`
 /// - `remedy`: what to do about it, as an instruction
@@ -50,6 +49,12 @@ public enum VersionEffect {
             "may panic, instead of exiting cleanly, on a member that is being removed",
             "no action is needed. The member has left, and the others keep running",
             "etcd-io/etcd#21966"),
+    RECEIVED_SNAPSHOT_NOT_SYNCED(
+            Moment.CHANGING_MEMBERS,
+            "up to 3.5.34, 3.6.0 to 3.6.14, 3.7.0 to 3.7.1",
+            "may not start again if its host loses power just after it received a snapshot from the leader",
+            "if its journal then shows `failed to find database snapshot file`, replace the member",
+            "etcd-io/etcd#22314"),
     LONE_START_FORGETS_LOG(
             Moment.STARTING_ALONE,
             "3.4, 3.5.0 to 3.5.21, 3.6.0",
@@ -72,7 +77,7 @@ public enum VersionEffect {
             "etcd-io/etcd#20893"),
     LONE_START_RUINS_LOG(
             Moment.STARTING_ALONE,
-            "3.5.22 to 3.5.35, 3.6.1 to 3.6.16",
+            "3.5.22 to 3.5.35, 3.6.1 to 3.6.16, 3.7.0 to 3.7.3",
             "never starts again after `--force-new-cluster` if its disk had lost the end of its write-ahead log",
             "if that happens, put the backup of its data back, as `abort` does, and restore a snapshot",
             "etcd-io/etcd#22688"),
@@ -100,6 +105,12 @@ public enum VersionEffect {
             "may panic if a defragmentation fails, as on a full disk",
             "first check that its disk has room for a second copy of the database",
             "etcd-io/etcd#18842"),
+    DEFRAG_NOT_SYNCED(
+            Moment.DEFRAGMENTING,
+            "up to 3.5.36, 3.6.0 to 3.6.17, 3.7.0 to 3.7.4",
+            "may return to its old database if its host loses power just after a defragmentation",
+            "after such a power failure, compare the data with `health`",
+            "github.com/etcd-io/etcd/blob/v3.6.18/server/storage/backend/backend.go"),
     EMPTY_MAJORITY_FOUNDS(
             Moment.FOUNDING,
             "all",
@@ -138,7 +149,13 @@ public enum VersionEffect {
             "3.6.0 to 3.6.10",
             "may not work together with members that already run 3.7",
             "install the newest 3.6 on every member before the upgrade",
-            "etcd.io/docs/v3.7/upgrades/upgrade_3_7");
+            "etcd.io/docs/v3.7/upgrades/upgrade_3_7"),
+    OLD_LOG_ENTRIES_PANIC(
+            Moment.ARRIVING,
+            "3.7.0 to 3.7.3",
+            "panics if its write-ahead log still has entries in the v2 format, which 3.5 wrote",
+            "if this cluster ever ran 3.5, install 3.7.4 or newer",
+            "github.com/etcd-io/etcd/blob/v3.7.4/server/etcdserver/apply/apply.go");
 
     /// When an effect matters.
     public enum Moment {
@@ -148,7 +165,8 @@ public enum VersionEffect {
         RESTORING("a snapshot is restored"),
         DEFRAGMENTING("a member is defragmented"),
         FOUNDING("a member starts without data"),
-        UPGRADING("you upgrade to the next minor version");
+        UPGRADING("you upgrade to the next minor version"),
+        ARRIVING("you upgrade from the previous minor version");
 
         private final String words;
 
@@ -188,6 +206,14 @@ public enum VersionEffect {
     public static List<VersionEffect> of(Version version, Moment moment) {
         return Arrays.stream(values())
                 .filter(row -> row.moment == moment && row.in(version))
+                .toList();
+    }
+
+    /// Returns the effects that speak against installing `to` on a member that runs `from`.
+    public static List<VersionEffect> ofInstalling(Version from, Version to) {
+        return Arrays.stream(values())
+                .filter(row -> row.moment == Moment.ANY_TIME || (row.moment == Moment.ARRIVING && !from.sameMinor(to)))
+                .filter(row -> row.in(to))
                 .toList();
     }
 

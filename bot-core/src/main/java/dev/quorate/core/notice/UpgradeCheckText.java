@@ -1,4 +1,5 @@
 package dev.quorate.core.notice;
+import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
@@ -30,6 +31,11 @@ public final class UpgradeCheckText {
                 }
                 lines.addAll(formatNotes(unseen));
             }
+        }
+        var reports = ReleaseReport.ofUpgrade(seen, to, answer);
+        reports.forEach(report -> lines.add(report.isWarning() ? "! " + report.text() + " " + report.advice() : report.text()));
+        if (!reports.isEmpty()) {
+            lines.add(ReleaseReport.KNOWLEDGE);
         }
         return String.join("\n", lines);
     }

@@ -29,6 +29,11 @@ public record TargetRelease(int major, int minor, Optional<Version> exactly) {
         return major + "." + minor;
     }
 
+    /// Returns the release that was asked for, or else the newest known one of the minor version.
+    Optional<Version> findRelease() {
+        return exactly.or(() -> KnownReleases.findLine(major, minor).map(KnownReleases.Line::newest));
+    }
+
     boolean hasSameMinor(Version version) {
         return version.major() == major && version.minor() == minor;
     }

@@ -1,4 +1,5 @@
 package dev.quorate.core.upgrade;
+import java.util.Collections;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
@@ -110,7 +111,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         if (!steps.isEmpty()) {
             steps.add("Ask `check upgrade " + to + "` again.");
         }
-        steps.addAll(warnOfTargetBugs());
+        steps.addAll(warnOfTargetBugs(now));
         var unchecked = Stream.concat(flags.describeUnchecked().stream(), v2.describeUnchecked().stream())
                 .toList();
         return steps.isEmpty() ? readyVerdict(now, unchecked) : new UpgradeVerdict.NotYet(steps, unchecked);
@@ -151,7 +152,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 : Optional.of(newRefusal(
                         RefusalCode.UNSUPPORTED_VERSION,
                         to,
-                        "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ".",
+                        "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ". " + ReleaseReport.KNOWLEDGE,
                         "Read etcd's upgrade guide for " + to.minorVersion() + " first."));
     }
 
@@ -248,10 +249,10 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
     }
 
     /// Warns if the target release has known faults of its own.
-    private List<String> warnOfTargetBugs() {
+    private List<String> warnOfTargetBugs(ClusterHealth.Clear now) {
+        var oldest = Collections.min(now.versions());
         return to.exactly().stream()
-                .flatMap(wanted -> List.of(VersionEffect.CRASH_PARTS_DATA, VersionEffect.RESTART_PANICS).stream()
-                        .filter(row -> row.in(wanted))
+                .flatMap(wanted -> VersionEffect.ofInstalling(oldest, wanted).stream()
                         .map(row -> "For the upgrade, use " + row.next(wanted).orElseThrow() + " or later instead of "
                                 + wanted + ", which " + row.effect() + " (" + row.source() + ")."))
                 .toList();
@@ -278,11 +279,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                     + " check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6"
                     + " panic.");
         }
-        var newest = "the newest " + to.minorVersion()
-                + VersionEffect.firstWithout(to.major(), to.minor())
-                        .map(version -> " (" + version + " or later has none of the bugs that I know of)")
-                        .orElse("");
-        next.add("Install " + to.exactly().map(Version::toString).orElse(newest)
+        next.add("Install " + to.findRelease().map(Version::toString).orElse("the newest " + to.minorVersion())
                 + " on one member at a time, the leader last; continue with the next member when `health`"
                 + " shows that all members are up.");
         if (now.quorum().failureTolerance() == 0) {

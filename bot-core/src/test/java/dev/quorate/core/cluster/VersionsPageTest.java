@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Checks that docs/reference/versions.md has the program's tables. `-Dgolden.write=true` writes them there.
-final class VersionsPageTest {
+public final class VersionsPageTest {
     private static final Path PAGE = Path.of("../docs/reference/versions.md");
     private static final String END = "<!-- end -->";
 
@@ -66,7 +66,7 @@ final class VersionsPageTest {
         holds("<!-- table of successors -->\n", "| gone | write instead |\n|---|---|\n" + shortened + renamed);
     }
 
-    private static void holds(String start, String table) throws IOException {
+    public static void holds(String start, String table) throws IOException {
         var page = Files.readString(PAGE);
         var from = page.indexOf(start) + start.length();
         var to = page.indexOf(END, from);
@@ -80,6 +80,9 @@ final class VersionsPageTest {
         if (source.startsWith("etcd-io/etcd#")) {
             return "[" + source.substring("etcd-io/".length()) + "](https://github.com/etcd-io/etcd/issues/"
                     + source.substring("etcd-io/etcd#".length()) + ")";
+        }
+        if (source.startsWith("github.com/")) {
+            return "[the fixed code](https://" + source + ")";
         }
         return source.startsWith("etcd.io/") ? "[etcd.io](https://" + source + ")" : source;
     }

@@ -67,7 +67,10 @@ final class UpgradeCheckTest {
             prod-eu is ready for etcd 3.6: 3 members run 3.5.36, all healthy, no alarm, no learner, and their databases list the same members, observed 02:11:40 UTC
               Save a snapshot first: there is no simple downgrade once all members run 3.6.
               If a member ever ran with `--enable-v2`, upgrade with `restart members`, which checks each write-ahead log first. If you upgrade by hand, first run `etcdutl check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6 panic.
-              Install the newest 3.6 (3.6.17 or later has none of the bugs that I know of) on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.\
+              Install 3.6.18 on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.
+            etcd 3.5.36 has 1 known bug that 3.5.37 has fixed. Support for 3.5 ends on 2027-07-08 (etcd.io/blog/2026/etcd-370-beta).
+            etcd 3.6.18 has every fix that I know of.
+            I know etcd's releases and bugs up to 2026-12-16, and its security advisories up to 2026-08-21. docs/reference/versions.md lists them with their sources.\
             """);
     }
 
@@ -106,7 +109,7 @@ final class UpgradeCheckTest {
 
     @Test
     void another_release_of_the_same_minor_version_asks_for_no_database() {
-        assertThat(answer(running("3.5.16", "3.5.16"), "3.5.36")).isEqualTo("""
+        assertThat(answer(running("3.5.16", "3.5.16"), "3.5.36")).startsWith("""
             prod-eu is ready for etcd 3.5.36: 2 members run 3.5.16, all healthy, no alarm, no learner, observed \
             02:11:40 UTC
               Install 3.5.36 on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.
@@ -117,7 +120,7 @@ final class UpgradeCheckTest {
     @Test
     void a_promoted_member_is_a_learner_in_the_databases_of_3_5_16() {
         databases(3, 3);
-        assertThat(answer(running("3.5.16", "3.5.16", "3.5.16"), "3.6")).isEqualTo("""
+        assertThat(answer(running("3.5.16", "3.5.16", "3.5.16"), "3.6")).startsWith("""
             prod-eu is not ready for etcd 3.6, observed 02:11:40 UTC. To do, in this order:
              1 Install the newest 3.5, 3.5.26 or later, on every member (now 3.5.16), one after the other and \
             the leader last; continue with the next member when `health` shows that all members are up. 3.6 may fail to start on the data of 3.5.16 (etcd-io/etcd#19557, etcd-io/etcd#20995).
@@ -312,5 +315,20 @@ final class UpgradeCheckTest {
         assertThat(TargetRelease.parse("v3.6.x")).map(TargetRelease::toString).contains("3.6");
         assertThat(List.of("3", "latest", "", "3.6.17.1", "3.6,", "99999999999.1"))
                 .allMatch(word -> TargetRelease.parse(word).isEmpty());
+    }
+
+    @Test
+    void a_release_that_is_newer_than_the_table_is_called_unknown() {
+        assertThat(answer(running("3.6.18"), "3.6.19"))
+                .contains("! etcd 3.6.19 is newer than the releases that I know", "up to 2026-12-16");
+        assertThat(answer(running("3.6.19"), "3.6")).contains("its bugs are unknown").doesNotContain("every fix");
+        assertThat(answer(running("3.7.5"), "3.8")).contains("but not those in 3.8", "up to 2026-12-16");
+    }
+
+    @Test
+    void an_early_3_7_is_no_target_for_a_cluster_that_may_have_run_3_5() {
+        assertThat(answer(running("3.6.18"), "3.7.1")).contains("use 3.7.4 or later instead of 3.7.1, which panics");
+        assertThat(answer(running("3.6.18"), "3.7.4")).doesNotContain("instead of");
+        assertThat(answer(running("3.7.0"), "3.7.1")).startsWith("prod-eu is ready");
     }
 }

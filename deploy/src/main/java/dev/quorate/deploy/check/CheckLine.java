@@ -1,4 +1,5 @@
 package dev.quorate.deploy.check;
+import dev.quorate.core.upgrade.ReleaseReport;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -54,6 +55,16 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
                 about + ": " + cause.summary(),
                 cause.cures().isEmpty() ? "" : FindingText.firstCure(cause),
                 List.of(cause));
+    }
+
+    /// An old, vulnerable or unknown release only warns, because the bot works with it.
+    public static List<CheckLine> ofReleases(ClusterName cluster, List<ReleaseReport> reports) {
+        return reports.stream()
+                .map(report -> new CheckLine(
+                        report.isWarning() ? Level.WARN : Level.OK,
+                        "cluster " + cluster + ": " + report.text() + " " + ReleaseReport.KNOWLEDGE,
+                        report.advice()))
+                .toList();
     }
 
     public static CheckLine ok(String what) {

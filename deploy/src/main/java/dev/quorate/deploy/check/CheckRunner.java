@@ -1,4 +1,5 @@
 package dev.quorate.deploy.check;
+import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.delivery.chat.ChatSetupCheck;
@@ -131,7 +132,7 @@ public final class CheckRunner {
         parts.add(new RunningCheck("endpoints of " + inventory.name(), executor.submit(() -> {
             var seen = connected.testEndpoints(clock, deadline);
             var lines = new ArrayList<>(endpoints.run(seen.endpoints()));
-            lines.addAll(isDiagnosed ? List.of() : ClusterWarnings.checkMemberList(seen));
+            lines.addAll(isDiagnosed ? CheckLine.ofReleases(seen.name(), ReleaseReport.ofMembers(seen)) : ClusterWarnings.checkMemberList(seen));
             return lines;
         })));
         for (var host : inventory.hosts()) {

@@ -1,4 +1,6 @@
 package dev.quorate.deploy.cli;
+import java.util.stream.Stream;
+import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.Observer;
@@ -59,7 +61,8 @@ public record CheckUpgradeCommand(
             var answer = new UpgradeInspector(cluster).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
             var names = cluster.inventory().podNames();
-            var json = toCheckLines(connected, answer).stream()
+            var releases = CheckLine.ofReleases(seen.name(), ReleaseReport.ofUpgrade(seen, to, answer));
+            var json = Stream.concat(toCheckLines(connected, answer).stream(), releases.stream())
                     .map(line -> line.withPodNames(names).toJson(now));
             streams.print(
                     given.wantsJson(), json.toList(), List.of(names.shorten(UpgradeCheckText.of(seen, to, answer))));

@@ -127,9 +127,8 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                                 + " requires a login to list the members and to renew leases."
                                 + " Patroni supports that from version 4.1.1.")));
         versionSteps()
-                .map(VersionStep::to)
-                .flatMap(to -> VersionEffect.of(to, VersionEffect.Moment.ANY_TIME).stream()
-                        .map(row -> VersionHazards.warn(row, to)))
+                .flatMap(step -> VersionEffect.ofInstalling(step.from(), step.to()).stream()
+                        .map(row -> VersionHazards.warn(row, step.to())))
                 .forEach(remarks::add);
         return new Remarks(List.copyOf(remarks));
     }

@@ -360,6 +360,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
+        shortLogWarning().ifPresent(remarks::add);
         findStaleMajority().map(StaleMajority::warning).ifPresent(remarks::add);
 
         partitionWarning()
@@ -469,6 +470,14 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         + VersionEffect.LONE_START_PANICS.source() + "): "
                         + VersionEffect.LONE_START_PANICS.remedy() + " on " + chosenHost()
                         + " first. If it panics during the run, say `abort`, upgrade etcd there, and ask `diagnose`.");
+    }
+
+    private Optional<Remark> shortLogWarning() {
+        if (chosen.hasLoggedAllItApplied(cluster.seen())) {
+            return Optional.empty();
+        }
+        var bug = VersionEffect.LONE_START_RUINS_LOG;
+        return knownVersion().release().filter(bug::in).map(installed -> VersionHazards.warn(bug, installed));
     }
 
     private Remark describeLoss() {

@@ -81,6 +81,14 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
                 : place.host().data().flatMap(HostView.DataDirectory::database);
     }
 
+    /// Whether its log is known to reach as far as its database. That of a member that answers does.
+    boolean hasLoggedAllItApplied(ClusterState seen) {
+        if (backup.isEmpty() && !isUnresponsive(seen)) {
+            return true;
+        }
+        return walEnd().flatMap(end -> database().filter(stored -> stored.index() <= end.index())).isPresent();
+    }
+
     Optional<DataExtent> dataExtent() {
         return copy.map(Copy::extent);
     }
