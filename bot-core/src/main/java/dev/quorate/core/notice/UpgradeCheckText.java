@@ -1,8 +1,8 @@
 package dev.quorate.core.notice;
-import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.upgrade.ReleaseReport;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeVerdict;
 import java.util.ArrayList;
@@ -33,7 +33,8 @@ public final class UpgradeCheckText {
             }
         }
         var reports = ReleaseReport.ofUpgrade(seen, to, answer);
-        reports.forEach(report -> lines.add(report.isWarning() ? "! " + report.text() + " " + report.advice() : report.text()));
+        reports.forEach(
+                report -> lines.add(report.isWarning() ? "! " + report.text() + " " + report.advice() : report.text()));
         if (!reports.isEmpty()) {
             lines.add(ReleaseReport.KNOWLEDGE);
         }

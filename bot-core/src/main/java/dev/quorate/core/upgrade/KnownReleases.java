@@ -28,6 +28,7 @@ final class KnownReleases {
             new Line(
                     new Version(3, 4, 45),
                     Optional.of(new EndOfSupport(LocalDate.of(2026, 6, 1), "etcd.io/blog/2026/june-patch-release"))),
+            // One year after the release of 3.7.0.
             new Line(
                     new Version(3, 5, 37),
                     Optional.of(new EndOfSupport(LocalDate.of(2027, 7, 8), "etcd.io/blog/2026/etcd-370-beta"))),
@@ -36,56 +37,69 @@ final class KnownReleases {
 
     private static final String ADVISORY = "https://github.com/etcd-io/etcd/security/advisories/";
 
-    /// Those that were published since 2023, newest first.
+    /// Those that etcd has fixed since 2023, newest first.
     static final List<SecurityAdvisory> ADVISORIES = List.of(
             new SecurityAdvisory(
                     "CVE-2026-73500",
                     ADVISORY + "GHSA-6vch-q96h-7gc3",
                     TLS,
                     "anybody who reaches a port can exhaust etcd's memory",
-                    "3.5.33", "3.6.14", "3.7.1"),
+                    "3.5.33",
+                    "3.6.14",
+                    "3.7.1"),
             new SecurityAdvisory(
                     "CVE-2026-73499",
                     ADVISORY + "GHSA-xg4h-6gfc-h4m8",
                     AUTHENTICATION,
                     "a user who may read one key can watch all keys after it",
-                    "3.5.33", "3.6.14", "3.7.1"),
+                    "3.5.33",
+                    "3.6.14",
+                    "3.7.1"),
             new SecurityAdvisory(
                     "CVE-2026-59818",
                     ADVISORY + "GHSA-3wh4-j44w-pg92",
                     REVOCATION_LIST,
                     "a revoked certificate still works over gRPC",
-                    "3.5.32", "3.6.13"),
+                    "3.5.32",
+                    "3.6.13"),
             new SecurityAdvisory(
                     "CVE-2026-44283",
                     ADVISORY + "GHSA-x35m-3gp4-4fh5",
                     AUTHENTICATION,
                     "a write in a transaction can read a value or use a lease without permission",
-                    "3.4.44", "3.5.30", "3.6.11"),
+                    "3.4.44",
+                    "3.5.30",
+                    "3.6.11"),
             new SecurityAdvisory(
                     "CVE-2026-33413",
                     ADVISORY + "GHSA-q8m4-xhhv-38mg",
                     AUTHENTICATION,
                     "several calls need no permission",
-                    "3.4.42", "3.5.28", "3.6.9"),
+                    "3.4.42",
+                    "3.5.28",
+                    "3.6.9"),
             new SecurityAdvisory(
                     "CVE-2026-33343",
                     ADVISORY + "GHSA-rfx7-8w68-q57q",
                     AUTHENTICATION,
                     "a nested transaction needs no permission",
-                    "3.4.42", "3.5.28", "3.6.9"),
+                    "3.4.42",
+                    "3.5.28",
+                    "3.6.9"),
             new SecurityAdvisory(
                     "CVE-2023-32082",
                     ADVISORY + "GHSA-3p4g-rcw5-8298",
                     AUTHENTICATION,
                     "any user can list the keys of a lease",
-                    "3.4.26", "3.5.9"),
+                    "3.4.26",
+                    "3.5.9"),
             new SecurityAdvisory(
                     "CVE-2021-28235",
                     "https://github.com/advisories/GHSA-gmph-wf7j-9gcm",
                     AUTHENTICATION,
                     "etcd's debugging output can reveal a password",
-                    "3.4.25", "3.5.8"));
+                    "3.4.25",
+                    "3.5.8"));
 
     private KnownReleases() {}
 

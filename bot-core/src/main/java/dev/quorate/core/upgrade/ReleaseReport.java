@@ -1,5 +1,4 @@
 package dev.quorate.core.upgrade;
-import java.util.stream.Stream;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What is known of one release of etcd: whether it is supported, and which fixes it lacks. `quorate check` and
 /// `check upgrade` both take their words from here.
@@ -26,6 +26,9 @@ public record ReleaseReport(String text, String advice) {
     public static final String KNOWLEDGE = "I know etcd's releases and bugs up to " + KnownReleases.DATE
             + ", and its security advisories up to " + KnownReleases.ADVISORIES_DATE
             + ". docs/reference/versions.md lists them with their sources.";
+
+    /// More are only counted.
+    private static final int MAX_NAMED_BUGS = 2;
 
     public boolean isWarning() {
         return !advice.isEmpty();
@@ -73,12 +76,13 @@ public record ReleaseReport(String text, String advice) {
         var minor = VersionStep.line(version);
         var sentences = new ArrayList<String>();
         describeVulnerabilities(version).ifPresent(sentences::add);
-        describeFixedBugs(version, line.newest()).ifPresent(sentences::add);
+        sentences.addAll(describeFixedBugs(version, line.newest()));
         var lacksFixes = !sentences.isEmpty();
         if (!lacksFixes) {
             sentences.add("etcd " + version + " has every fix that I know of.");
         }
-        var hasEnded = line.endOfSupport().filter(end -> today.isAfter(end.day())).isPresent();
+        var hasEnded =
+                line.endOfSupport().filter(end -> today.isAfter(end.day())).isPresent();
         line.endOfSupport()
                 .ifPresent(end -> sentences.add("Support for " + minor + (hasEnded ? " ended on " : " ends on ")
                         + end.day() + " (" + end.source() + ")."));
@@ -101,18 +105,20 @@ public record ReleaseReport(String text, String advice) {
             return Optional.empty();
         }
         return Optional.of(byExposure.entrySet().stream()
-                .map(group -> Amounts.list(group.getValue()) + " (" + group.getKey().words() + ")")
+                .map(group ->
+                        Amounts.list(group.getValue()) + " (" + group.getKey().words() + ")")
                 .collect(Collectors.joining("; ", "etcd " + version + " lacks the security fixes for ", ".")));
     }
 
-    private static Optional<String> describeFixedBugs(Version version, Version newest) {
-        var count = Arrays.stream(VersionEffect.values())
+    private static List<String> describeFixedBugs(Version version, Version newest) {
+        var bugs = Arrays.stream(VersionEffect.values())
                 .filter(bug -> bug.in(version) && !bug.in(newest))
-                .toList()
-                .size();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of("etcd " + version + " has " + Amounts.count(count, "known bug") + " that " + newest
-                        + " has fixed.");
+                .toList();
+        if (bugs.size() > MAX_NAMED_BUGS) {
+            return List.of("etcd " + version + " has " + bugs.size() + " known bugs that " + newest + " has fixed.");
+        }
+        return bugs.stream()
+                .map(bug -> "etcd " + version + " " + bug.effect() + " (" + bug.source() + ").")
+                .toList();
     }
 }

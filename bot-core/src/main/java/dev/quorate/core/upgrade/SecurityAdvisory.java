@@ -32,7 +32,12 @@ record SecurityAdvisory(String cve, String source, Exposure exposure, String eff
     }
 
     SecurityAdvisory(String cve, String source, Exposure exposure, String effect, String... fixes) {
-        this(cve, source, exposure, effect, Stream.of(fixes).map(fix -> Version.parse(fix).orElseThrow()).toList());
+        this(
+                cve,
+                source,
+                exposure,
+                effect,
+                Stream.of(fixes).map(fix -> Version.parse(fix).orElseThrow()).toList());
     }
 
     boolean affects(Version version) {

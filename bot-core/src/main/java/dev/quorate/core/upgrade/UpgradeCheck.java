@@ -1,5 +1,4 @@
 package dev.quorate.core.upgrade;
-import java.util.Collections;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
@@ -19,6 +18,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +152,8 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 : Optional.of(newRefusal(
                         RefusalCode.UNSUPPORTED_VERSION,
                         to,
-                        "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ". " + ReleaseReport.KNOWLEDGE,
+                        "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ". "
+                                + ReleaseReport.KNOWLEDGE,
                         "Read etcd's upgrade guide for " + to.minorVersion() + " first."));
     }
 

@@ -45,6 +45,12 @@ final class ReleaseReportTest {
                         "Install 3.6.18 or a later 3.6."));
     }
 
+    @Test
+    void a_few_bugs_are_named_with_their_sources() {
+        assertThat(report("3.6.17").text()).contains("just after a defragmentation (github.com/etcd-io/etcd/");
+        assertThat(report("3.6.17").advice()).isEqualTo("Install 3.6.18 or a later 3.6.");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "3.5.32, CVE-2026-73500, true",
@@ -70,15 +76,20 @@ final class ReleaseReportTest {
     void support_ends_on_the_announced_day() {
         var newest = new Version(3, 5, 37);
 
-        assertThat(ReleaseReport.of(newest, Instant.parse("2027-07-08T12:00:00Z")).isWarning()).isFalse();
-        assertThat(ReleaseReport.of(newest, Instant.parse("2027-07-09T12:00:00Z")).advice()).startsWith("Upgrade to 3.6");
+        assertThat(ReleaseReport.of(newest, Instant.parse("2027-07-08T12:00:00Z"))
+                        .isWarning())
+                .isFalse();
+        assertThat(ReleaseReport.of(newest, Instant.parse("2027-07-09T12:00:00Z"))
+                        .advice())
+                .startsWith("Upgrade to 3.6");
     }
 
     @Test
     void no_fix_is_newer_than_the_newest_known_release() {
         for (var line : KnownReleases.LINES) {
             var newest = line.newest();
-            assertThat(VersionEffect.firstWithout(newest.major(), newest.minor()).orElseThrow())
+            assertThat(VersionEffect.firstWithout(newest.major(), newest.minor())
+                            .orElseThrow())
                     .isLessThanOrEqualTo(newest);
             assertThat(KnownReleases.ADVISORIES.stream().flatMap(advisory -> advisory.fixes().stream()))
                     .filteredOn(newest::sameMinor)
@@ -95,10 +106,12 @@ final class ReleaseReportTest {
             page.append("| %s | %s | %s |\n"
                     .formatted(VersionStep.line(line.newest()), line.newest(), end.orElse("not announced")));
         }
-        page.append("\n| advisories up to " + KnownReleases.ADVISORIES_DATE + " | effect | fixed in |\n|---|---|---|\n");
+        page.append(
+                "\n| advisories up to " + KnownReleases.ADVISORIES_DATE + " | effect | fixed in |\n|---|---|---|\n");
         for (var one : KnownReleases.ADVISORIES) {
             page.append("| [%s](%s) | %s: %s | %s |\n"
-                    .formatted(one.cve(), one.source(), one.exposure().words(), one.effect(), Amounts.list(one.fixes())));
+                    .formatted(
+                            one.cve(), one.source(), one.exposure().words(), one.effect(), Amounts.list(one.fixes())));
         }
         VersionsPageTest.holds("<!-- table of releases -->\n", page.toString());
     }

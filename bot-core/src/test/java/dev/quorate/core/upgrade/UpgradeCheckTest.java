@@ -68,7 +68,7 @@ final class UpgradeCheckTest {
               Save a snapshot first: there is no simple downgrade once all members run 3.6.
               If a member ever ran with `--enable-v2`, upgrade with `restart members`, which checks each write-ahead log first. If you upgrade by hand, first run `etcdutl check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6 panic.
               Install 3.6.18 on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.
-            etcd 3.5.36 has 1 known bug that 3.5.37 has fixed. Support for 3.5 ends on 2027-07-08 (etcd.io/blog/2026/etcd-370-beta).
+            etcd 3.5.36 may return to its old database if its host loses power just after a defragmentation (github.com/etcd-io/etcd/blob/v3.6.18/server/storage/backend/backend.go). Support for 3.5 ends on 2027-07-08 (etcd.io/blog/2026/etcd-370-beta).
             etcd 3.6.18 has every fix that I know of.
             I know etcd's releases and bugs up to 2026-12-16, and its security advisories up to 2026-08-21. docs/reference/versions.md lists them with their sources.\
             """);
@@ -321,7 +321,9 @@ final class UpgradeCheckTest {
     void a_release_that_is_newer_than_the_table_is_called_unknown() {
         assertThat(answer(running("3.6.18"), "3.6.19"))
                 .contains("! etcd 3.6.19 is newer than the releases that I know", "up to 2026-12-16");
-        assertThat(answer(running("3.6.19"), "3.6")).contains("its bugs are unknown").doesNotContain("every fix");
+        assertThat(answer(running("3.6.19"), "3.6"))
+                .contains("its bugs are unknown")
+                .doesNotContain("every fix");
         assertThat(answer(running("3.7.5"), "3.8")).contains("but not those in 3.8", "up to 2026-12-16");
     }
 

@@ -1,5 +1,4 @@
 package dev.quorate.deploy.check;
-import dev.quorate.core.upgrade.ReleaseReport;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.upgrade.ReleaseReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

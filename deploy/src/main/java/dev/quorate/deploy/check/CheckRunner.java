@@ -1,5 +1,4 @@
 package dev.quorate.deploy.check;
-import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.delivery.chat.ChatSetupCheck;
@@ -9,6 +8,7 @@ import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.access.StallAwareDeadline;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.upgrade.ReleaseReport;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.wiring.ConnectedCluster;
@@ -132,7 +132,10 @@ public final class CheckRunner {
         parts.add(new RunningCheck("endpoints of " + inventory.name(), executor.submit(() -> {
             var seen = connected.testEndpoints(clock, deadline);
             var lines = new ArrayList<>(endpoints.run(seen.endpoints()));
-            lines.addAll(isDiagnosed ? CheckLine.ofReleases(seen.name(), ReleaseReport.ofMembers(seen)) : ClusterWarnings.checkMemberList(seen));
+            lines.addAll(
+                    isDiagnosed
+                            ? CheckLine.ofReleases(seen.name(), ReleaseReport.ofMembers(seen))
+                            : ClusterWarnings.checkMemberList(seen));
             return lines;
         })));
         for (var host : inventory.hosts()) {

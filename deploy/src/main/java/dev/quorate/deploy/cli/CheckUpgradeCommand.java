@@ -1,12 +1,11 @@
 package dev.quorate.deploy.cli;
-import java.util.stream.Stream;
-import dev.quorate.core.upgrade.ReleaseReport;
 
 import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.upgrade.ReleaseReport;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeVerdict;
 import dev.quorate.deploy.check.CheckLine;
@@ -22,6 +21,7 @@ import dev.quorate.deploy.wiring.SystemResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `quorate check upgrade`: checks whether an upgrade will work for all clusters, or for the named one.
 public record CheckUpgradeCommand(

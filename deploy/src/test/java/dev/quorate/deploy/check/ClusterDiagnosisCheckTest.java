@@ -20,6 +20,7 @@ import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.upgrade.ReleaseReport;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -162,14 +163,30 @@ final class ClusterDiagnosisCheckTest {
     }
 
     /// The lines of the whole check that are about the cluster and not ok, apart from the missing snapshot.
-    private List<CheckLine> complaints(Inventory inventory) throws InterruptedException {
+    private List<CheckLine> checkAll(Inventory inventory) throws InterruptedException {
         var connected = new ConnectedCluster(inventory, cluster, new Hosts());
         return new CheckRunner(configuration, List.of(connected), Await.DEADLINE, clock)
-                .run(_ -> {}, Optional.of(diagnosisCheck)).stream()
-                        .filter(line -> line.level() != CheckLine.Level.OK
-                                && line.what().contains(" lab:"))
-                        .filter(line -> !line.what().contains("has no snapshot to restore"))
-                        .toList();
+                .run(_ -> {}, Optional.of(diagnosisCheck));
+    }
+
+    @Test
+    void a_vulnerable_release_without_support_is_one_warning_and_no_failure() throws InterruptedException {
+        assertThat(checkAll(cluster.inventory(List.of())))
+                .filteredOn(line -> line.what().contains("CVE-"))
+                .singleElement()
+                .extracting(CheckLine::format)
+                .asString()
+                .startsWith("warn  cluster lab: etcd 3.4.23 lacks the security fixes")
+                .contains("Support for 3.4 ended", ReleaseReport.KNOWLEDGE);
+    }
+
+    private List<CheckLine> complaints(Inventory inventory) throws InterruptedException {
+        return checkAll(inventory).stream()
+                .filter(line -> !line.what().contains(ReleaseReport.KNOWLEDGE))
+                .filter(line ->
+                        line.level() != CheckLine.Level.OK && line.what().contains(" lab:"))
+                .filter(line -> !line.what().contains("has no snapshot to restore"))
+                .toList();
     }
 
     /// Returns the codes of each warning's findings, or its text if it has none.

@@ -86,7 +86,8 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
         if (backup.isEmpty() && !isUnresponsive(seen)) {
             return true;
         }
-        return walEnd().flatMap(end -> database().filter(stored -> stored.index() <= end.index())).isPresent();
+        return walEnd().flatMap(end -> database().filter(stored -> stored.index() <= end.index()))
+                .isPresent();
     }
 
     Optional<DataExtent> dataExtent() {

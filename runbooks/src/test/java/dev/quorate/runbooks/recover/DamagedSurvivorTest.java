@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.stage.RunbookCall;
+import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DamagedSurvivorTest {
     @Test
@@ -31,5 +35,23 @@ class DamagedSurvivorTest {
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.text()).contains("its database is damaged"));
         assertThat(Findings.detect(scene.state()).getFirst().commands()).containsExactly("restore cluster from a.db");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.7.3, 30, true", "3.6.16, 30, true", "3.7.4, 30, false", "3.7.3, 40, false"})
+    void a_log_that_ends_before_the_database_is_a_warning_where_the_start_would_ruin_it(
+            String version, long logEnd, boolean warns) {
+        var scene = new SceneFactory(SceneFactory.OLD.flavor(), "http", version)
+                .loneSurvivor(3)
+                .host(1, host -> {
+                    host.holds(31, 40, Shared.UNKNOWN);
+                    host.end = Optional.of(new LogEnd(2, logEnd, logEnd, 2, false));
+                })
+                .silent(1)
+                .host(1, SceneHost::crashLoops);
+
+        var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();
+
+        assertThat(String.join(" ", plan.remarks()).contains("etcd#22688")).isEqualTo(warns);
     }
 }
