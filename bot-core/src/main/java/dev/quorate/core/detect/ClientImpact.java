@@ -116,15 +116,24 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
             case POSSIBLE_OUTAGE -> "I cannot tell whether etcd works for Patroni. " + describePrimaries();
             case OUTAGE -> describePrimaries() + " Until etcd is back, neither failover nor `patronictl pause` works.";
             case PLANNED_OUTAGE ->
-                describePrimaries() + (mayDemote() ? " To avoid that, run `patronictl pause --wait` first." : "");
+                describePrimaries()
+                        + (mayDemote()
+                                ? " To avoid that, run `patronictl pause --wait` first, per scope and Citus group."
+                                : "");
         };
         if (rollback == Rollback.NONE && interruption == Interruption.PLANNED_OUTAGE && mayDemote()) {
             return meanwhile + " Run `patronictl resume` afterwards.";
         }
-        return rollback == Rollback.TO_BACKUP
-                ? meanwhile + " The backup's settings and leader return, which can end a pause and cause a failover. "
-                        + PATRONI_RESTART
-                : meanwhile;
+        return switch (rollback) {
+            case NONE -> meanwhile;
+            // The cluster keeps its id, and Patroni rejects a Raft term below the highest that it saw under that id.
+            case LAST_WRITES ->
+                meanwhile + " If PostgreSQL stays read-only afterwards, restart Patroni, which may reject the"
+                        + " recovered cluster as stale.";
+            case TO_BACKUP ->
+                meanwhile + " The backup's settings and leader return, which can end a pause and cause a failover. "
+                        + PATRONI_RESTART;
+        };
     }
 
     private boolean mayDemote() {

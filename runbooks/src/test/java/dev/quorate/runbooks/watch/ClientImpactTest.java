@@ -24,7 +24,7 @@ final class ClientImpactTest {
     private static final PatroniScope MAIN = new PatroniScope("main", PatroniMode.DEMOTES, 10, 30);
     private static final PatroniScope SAFE = new PatroniScope("safe", PatroniMode.FAILSAFE, 10, 30);
     private static final String READ_ONLY = "PostgreSQL (`main`) turns read-only after about 10 to 30 s";
-    private static final String PAUSE_FIRST = "run `patronictl pause --wait` first";
+    private static final String PAUSE_FIRST = "run `patronictl pause --wait` first, per scope and Citus group";
 
     private WatchingBot bot;
 
@@ -80,6 +80,15 @@ final class ClientImpactTest {
         bot.cluster().databases().servePatroni(MAIN, SAFE);
         IntStream.of(2, 3).forEach(bot.cluster()::kill);
         assertThat(ask(restore)).contains(READ_ONLY, "(`safe`) stays writable").doesNotContain(PAUSE_FIRST);
+    }
+
+    @Test
+    void a_recovery_from_one_member_says_when_to_restart_patroni() throws InterruptedException {
+        bot.passes(Duration.ofMinutes(12));
+        IntStream.of(2, 3).forEach(bot.cluster()::wipeMemberData);
+
+        assertThat(ask("preview recover cluster from 10.0.1.1"))
+                .contains("stays read-only afterwards, restart Patroni");
     }
 
     @Test
