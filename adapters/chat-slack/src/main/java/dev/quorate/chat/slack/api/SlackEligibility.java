@@ -28,7 +28,7 @@ final class SlackEligibility {
         if (user.isDeleted()) {
             return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is deactivated.", ACCOUNT_ADVICE);
         }
-        if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || user.isAppUser() || isSlackbot(user)) {
+        if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || isSlackbot(user)) {
             return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is a program.", ACCOUNT_ADVICE);
         }
         if (user.isStranger()

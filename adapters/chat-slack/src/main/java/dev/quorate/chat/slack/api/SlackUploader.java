@@ -8,6 +8,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -24,14 +25,23 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
     /// The slowest upload rate that we wait for, in bytes a second.
     private static final long MIN_BYTES_PER_SECOND = 1L << 20;
 
+    /// Slack refuses a larger snippet with `snippet_too_large`.
+    private static final long MAX_SNIPPET_BYTES = 1_000_000;
+
     Result<String> upload(ChatClient.Upload file, FileBody body) {
         var address = api.call(
                 "files.getUploadURLExternal",
                 slack -> slack.filesGetUploadURLExternal(request -> request.filename(file.fileName())
                         .length(Math.toIntExact(body.length()))
+                        .snippetType(isSnippet(file, body) ? "text" : null)
                         .altTxt(file.altText().isEmpty() ? null : file.altText())),
                 answer -> answer);
         return unknownToUnreached(address).flatMap(to -> sendBytes(file, to, body));
+    }
+
+    /// Without a snippet type, Slack guesses, and may show a text as a binary file without a preview.
+    private static boolean isSnippet(ChatClient.Upload file, FileBody body) {
+        return body.length() <= MAX_SNIPPET_BYTES && Stream.of(".txt", ".log").anyMatch(file.fileName()::endsWith);
     }
 
     /// Sends the bytes to the URL exactly as given. The URL is itself a secret, and no token is sent to it.

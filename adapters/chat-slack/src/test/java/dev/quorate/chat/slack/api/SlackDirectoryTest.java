@@ -123,6 +123,7 @@ final class SlackDirectoryTest {
                 allowed("one that is away", user -> set(user, "presence", "away")),
                 allowed("all false", user -> set(user, "is_bot", false, "is_restricted", false, "is_stranger", false)),
                 new Shape("a private channel", true, user -> {}, room -> set(room, "is_private", true)),
+                new Shape("a person who authorized the app", true, user -> set(user, "is_app_user", true), room -> {}),
                 new Shape("the general channel", true, user -> {}, room -> set(room, "is_general", true)),
                 new Shape("our own context", true, user -> {}, room -> set(room, "context_team_id", FakeSlack.TEAM)));
     }
@@ -135,7 +136,6 @@ final class SlackDirectoryTest {
                 denied("both kinds of guest", user -> set(user, "is_restricted", true, "is_ultra_restricted", true)),
                 denied("a stranger", user -> set(user, "is_stranger", true)),
                 denied("a bot", user -> set(user, "is_bot", true)),
-                denied("an app user", user -> set(user, "is_app_user", true)),
                 denied("a workflow bot", user -> set(user, "is_workflow_bot", true)),
                 denied("a connector bot", user -> set(user, "is_connector_bot", true)),
                 denied("another team", user -> set(user, "team_id", "T0OTHER")),

@@ -32,6 +32,14 @@ final class FileMethods {
         if (call.get("filename").endsWith(".png") && !call.has("alt_txt")) {
             violationLog.add("files.getUploadURLExternal: a picture without alt_txt");
         }
+        var isSmallText = length <= 1_000_000 && call.get("filename").matches(".*\\.(txt|log)");
+        if (call.has("snippet_type") && length > 1_000_000) {
+            violationLog.add("files.getUploadURLExternal: a snippet of " + length + " bytes");
+            return Answer.error("snippet_too_large");
+        }
+        if (isSmallText != call.has("snippet_type")) {
+            violationLog.add("files.getUploadURLExternal: wrong snippet_type for " + call.get("filename"));
+        }
         var id = workspace.nextId("F");
         workspace.uploads().put(id, new Workspace.Upload(call.get("filename"), length));
         return Answer.ok("file_id", id, "upload_url", base + "/upload/v1/" + id);
