@@ -6,6 +6,7 @@ import java.net.ProtocolException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -36,12 +37,17 @@ final class ChannelSocket implements AutoCloseable {
     private static final int LENGTH_IN_EIGHT_BYTES = 127;
     private static final ByteString NORMAL_CLOSURE = ByteString.decodeHex("03e8");
 
+    /// Load balancers cut a connection that is silent for a minute. A ping follows within two such intervals.
+    private static final Duration PING_INTERVAL = Duration.ofMillis(2500);
+
     private final Socket socket;
     private final String protocol;
     private final BufferedSource in;
     private final BufferedSink out;
     private final Object reading = new Object();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final AtomicBoolean hasReceivedFrame = new AtomicBoolean();
+    private volatile boolean isAwaitingFrame;
     private int channel = NO_CHANNEL;
 
     interface Receiver {
@@ -85,6 +91,7 @@ final class ChannelSocket implements AutoCloseable {
 
     void startReceiving(Receiver receiver) {
         Thread.ofVirtual().name("kubernetes").start(() -> {
+            var pinging = Deadline.start(this::pingUntilClosed);
             var isAbrupt = true;
             try {
                 synchronized (reading) {
@@ -95,15 +102,31 @@ final class ChannelSocket implements AutoCloseable {
             } finally {
                 receiver.end(isAbrupt);
                 close();
+                pinging.cancel(true);
             }
         });
+    }
+
+    /// Pings only a silent connection. A server that has sent everything and closed would answer a ping with a
+    /// reset, which drops what is still on its way. A ping that fails ends only the pings.
+    private boolean pingUntilClosed() throws IOException {
+        while (!isClosed.get()) {
+            Deadline.afterExactly(PING_INTERVAL).sleep();
+            if (!hasReceivedFrame.getAndSet(false) && isAwaitingFrame) {
+                sendFrame(PING, new byte[0]);
+            }
+        }
+        return true;
     }
 
     /// Returns the content of the frame that closes the WebSocket.
     private ByteString receiveUntilClose(Receiver receiver) throws IOException, InterruptedException {
         while (true) {
             requireOpen();
+            isAwaitingFrame = true;
             var head = Byte.toUnsignedInt(in.readByte());
+            isAwaitingFrame = false;
+            hasReceivedFrame.set(true);
             var kind = head & 0x0f;
             var length = readLength(kind);
             if (kind < CLOSE) {

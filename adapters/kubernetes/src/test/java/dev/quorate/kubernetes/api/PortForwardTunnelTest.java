@@ -122,6 +122,18 @@ final class PortForwardTunnelTest extends ApiFixture {
     }
 
     @Test
+    void a_silent_connection_is_kept_alive_with_pings() throws IOException {
+        onForward(exchange -> {
+            exchange.awaitPing();
+            exchange.send(0, new byte[] {'a'});
+            exchange.finishForward();
+        });
+        try (var socket = open()) {
+            assertThat(socket.getInputStream()).hasContent("a");
+        }
+    }
+
+    @Test
     void a_ping_amid_the_frames_of_a_message_is_answered() throws IOException {
         onForward(exchange -> {
             exchange.sendFrame(0x02, (byte) 0, (byte) 'a');

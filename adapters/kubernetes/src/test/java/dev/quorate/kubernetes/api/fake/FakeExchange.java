@@ -29,6 +29,8 @@ public final class FakeExchange {
     private static final int FINAL = 0x80;
     private static final int BINARY = 2;
     private static final int CLOSE = 8;
+    private static final int PING = 9;
+    private static final int PONG = 10;
 
     private final SSLSocket socket;
     private final DataInputStream in;
@@ -172,6 +174,23 @@ public final class FakeExchange {
 
     /// Returns the channel and the data of the next frame. Only messages on channel 0 are long enough to be split.
     byte[] receiveWithChannel() throws IOException {
+        var frame = receiveFrame();
+        while (frame.isEmpty()) {
+            frame = receiveFrame();
+        }
+        return frame.get();
+    }
+
+    /// Drops whatever comes before the next ping.
+    public void awaitPing() throws IOException {
+        var frame = receiveFrame();
+        while (frame.isPresent()) {
+            frame = receiveFrame();
+        }
+    }
+
+    /// Answers a ping, as the API server does, and then returns nothing.
+    private Optional<byte[]> receiveFrame() throws IOException {
         var kind = in.readUnsignedByte() & 0x0f;
         var size = in.readUnsignedByte() & 0x7f;
         var bytes = new byte[size == 127 ? (int) in.readLong() : size == 126 ? in.readUnsignedShort() : size];
@@ -183,9 +202,14 @@ public final class FakeExchange {
         if (kind == CLOSE) {
             throw new EOFException();
         }
-        return kind == BINARY
-                ? bytes
-                : ByteBuffer.allocate(1 + bytes.length).put(1, bytes).array();
+        if (kind == PING) {
+            sendFrame(FINAL | PONG, bytes);
+            return Optional.empty();
+        }
+        return Optional.of(
+                kind == BINARY
+                        ? bytes
+                        : ByteBuffer.allocate(1 + bytes.length).put(1, bytes).array());
     }
 
     /// Sends a frame of at most 125 bytes. `head` has its kind, and whether it ends the message.
