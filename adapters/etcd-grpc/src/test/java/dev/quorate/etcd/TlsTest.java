@@ -202,6 +202,14 @@ final class TlsTest {
     }
 
     @Test
+    void a_file_above_the_limit_is_refused_although_it_begins_with_the_certificate() throws IOException {
+        var padded = Files.writeString(home.resolve("padded.pem"), Files.readString(ours.ca()) + "\n".repeat(1 << 20));
+        try (var etcd = etcd(tls(padded, ours))) {
+            assertThat(silence(etcd, endpoint())).startsWith("TLS: " + padded + " is larger than 1");
+        }
+    }
+
+    @Test
     void a_file_that_is_no_certificate_is_named() throws IOException {
         var prose = Files.writeString(home.resolve("prose.pem"), "not a certificate");
         try (var etcd = etcd(tls(prose, ours))) {

@@ -17,8 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Runs scripts in a container, as its user. As on a host, an action begins only at our signal.
 record ContainerScriptRunner(ContainerShell shell) implements ScriptRunner {
-    private static final int MAX_STDOUT = 512 * 1024;
-
     @Override
     public ScriptOutcome run(ScriptCommand command, StreamDrainer.PrefixReader reader, Deadline deadline) {
         var start = System.nanoTime();
@@ -38,7 +36,7 @@ record ContainerScriptRunner(ContainerShell shell) implements ScriptRunner {
                 },
                 stdout -> {
                     (isAction ? ready : reader).readFrom(stdout);
-                    out.writeBytes(stdout.readNBytes(MAX_STDOUT));
+                    out.writeBytes(stdout.readNBytes(ScriptOutcome.MAX_STDOUT));
                 },
                 deadline.remaining());
         var isUnsignaled = isAction && !isDecided.getAndSet(true);

@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -254,6 +255,12 @@ final class HostObserver {
                 .filter(cached -> cached.stamp().equals(report.text("stamp")))
                 .map(CachedVersions::versions);
         var parser = new HostFactsParser(report, directory, remembered);
+        if (!report.has("end") && exited.isCut()) {
+            return new Failed(
+                    Obstacle.OTHER,
+                    "its settings and state take more than " + Amounts.bytes(ScriptOutcome.MAX_STDOUT),
+                    "Look for a huge environment file in the unit of etcd on " + host + ".");
+        }
         if (parser.isGarbled() || (!report.has("end") && exited.status() == 0)) {
             return UNREADABLE;
         }

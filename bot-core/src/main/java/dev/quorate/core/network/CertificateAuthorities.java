@@ -36,7 +36,7 @@ public final class CertificateAuthorities {
 
     private static final Pattern PEM_BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
-    private static final int MAX_FILE_BYTES = 4 << 20;
+    public static final int MAX_FILE_BYTES = 4 << 20;
 
     private CertificateAuthorities() {}
 
@@ -76,14 +76,14 @@ public final class CertificateAuthorities {
         }
     }
 
-    /// Returns the certificates in a PEM or DER file, and none if it cannot be read. Skips one that Java
-    /// cannot parse.
+    /// Returns the certificates in a PEM or DER file, and none if it cannot be read or is too large. Skips
+    /// one that Java cannot parse.
     public static List<Certificate> readCertificates(Path file) {
         if (!Files.isRegularFile(file)) {
             return List.of();
         }
-        try (var content = Files.newInputStream(file)) {
-            var bytes = content.readNBytes(MAX_FILE_BYTES);
+        try {
+            var bytes = WholeFile.read(file, MAX_FILE_BYTES);
             var blocks = PEM_BLOCK
                     .matcher(new String(bytes, StandardCharsets.ISO_8859_1))
                     .results()

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.ConfigException;
@@ -168,17 +169,16 @@ public final class ConfigurationFile {
             throw new ConfigException(file + ": is not a file; name one with --config FILE");
         }
         WritePermissionCheck.check(file);
-        try (var in = Files.newInputStream(file)) {
-            return decodeUtf8(file, in.readNBytes(MAX_FILE_BYTES + 1));
+        try {
+            return decodeUtf8(file, WholeFile.read(file, MAX_FILE_BYTES));
+        } catch (WholeFile.TooLargeException _) {
+            throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
         } catch (IOException e) {
             throw new ConfigException(file + ": cannot be read; check the disk and the file's owner");
         }
     }
 
     private static String decodeUtf8(Path file, byte[] bytes) {
-        if (bytes.length > MAX_FILE_BYTES) {
-            throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
-        }
         try {
             var decoder = StandardCharsets.UTF_8.newDecoder();
             return decoder.decode(ByteBuffer.wrap(bytes)).toString();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.yaml.PasteDamageCheck;
 import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
@@ -157,14 +158,9 @@ record HostFileReader(Path path) {
     }
 
     private String readText() throws IOException {
-        try (var in = Files.newInputStream(path)) {
-            var bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            if (bytes.length > MAX_FILE_BYTES) {
-                throw new IOException("larger than 1 MiB");
-            }
-            var decoder = StandardCharsets.UTF_8.newDecoder();
-            return decoder.decode(ByteBuffer.wrap(bytes)).toString();
-        }
+        var decoder = StandardCharsets.UTF_8.newDecoder();
+        return decoder.decode(ByteBuffer.wrap(WholeFile.read(path, MAX_FILE_BYTES)))
+                .toString();
     }
 
     private ParsedHostFile reportFlaw(PasteDamageCheck.Flaw flaw) {

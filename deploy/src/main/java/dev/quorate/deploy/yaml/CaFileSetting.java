@@ -1,5 +1,6 @@
 package dev.quorate.deploy.yaml;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.CertificateAuthorities;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,7 +19,8 @@ public final class CaFileSetting {
         var file = field.asPath("company-ca.pem");
         if (CertificateAuthorities.readCertificates(file).isEmpty()) {
             throw field.error("no certificate can be read from " + file
-                    + "; name a readable PEM file with the authority's certificate");
+                    + "; name a readable PEM file with the authority's certificate, of at most "
+                    + Amounts.bytes(CertificateAuthorities.MAX_FILE_BYTES));
         }
         return file;
     }

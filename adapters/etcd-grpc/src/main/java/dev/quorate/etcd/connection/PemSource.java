@@ -1,10 +1,10 @@
 package dev.quorate.etcd.connection;
 
+import dev.quorate.core.network.WholeFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Where a certificate or a key is kept. It is read at each use, so it must not wait for the network.
@@ -30,9 +30,7 @@ public interface PemSource {
 
         @Override
         public String read() throws IOException {
-            try (var in = Files.newInputStream(path)) {
-                return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
-            }
+            return new String(WholeFile.read(path, MAX_BYTES), StandardCharsets.ISO_8859_1);
         }
     }
 }

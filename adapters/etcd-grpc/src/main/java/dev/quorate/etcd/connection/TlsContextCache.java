@@ -3,6 +3,7 @@ package dev.quorate.etcd.connection;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.network.PrivateKeys;
+import dev.quorate.core.network.WholeFile;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -64,6 +65,8 @@ public final class TlsContextCache {
     private static String readDigest(PemSource source) {
         try {
             return Fingerprint.sha256(source.read());
+        } catch (WholeFile.TooLargeException e) {
+            throw new UnusableFilesException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UnusableFilesException("I cannot read " + source.name(), e);
         }

@@ -17,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// One command on one channel, from opening to exit status. The caller gets an answer by the deadline whatever the
 /// network does. A command that still hangs is dropped with its connection, as a channel cannot be closed alone.
 final class RemoteExecution {
-    /// An observation prints about 20 KiB, plus a few files of at most 64 KiB each. Parsing a hostile answer takes
-    /// thirty times its length in memory.
-    private static final int MAX_STDOUT = 512 * 1024;
-
     private static final int MAX_STDERR = 64 * 1024;
 
     /// On a broken network the kernel resends our start signal until we disconnect. So we disconnect unless the
@@ -100,7 +96,7 @@ final class RemoteExecution {
         }
         var process = session.exec(command.toShellLine(ssh.user(), deadline.remaining()));
         var ready = new ReadySignal();
-        var out = new StreamDrainer(process.getInputStream(), isAct ? ready : reader, MAX_STDOUT);
+        var out = new StreamDrainer(process.getInputStream(), isAct ? ready : reader, ScriptOutcome.MAX_STDOUT);
         var err = new StreamDrainer(process.getErrorStream(), MAX_STDERR);
         if (isAct && !(ready.awaitReady(sendDeadline.remaining()) && tryStart())) {
             disconnect();

@@ -59,7 +59,7 @@ describe_container() { # PROPERTIES
     if [ "$kind" != file ]; then
       say volume "$what $(timeout -k 1 2 "$kind" volume inspect --format '{{if not .Options}}{{.Mountpoint}}{{end}}' -- "$what" 2>/dev/null)"
     elif [ -f "$what" ]; then
-      say variables-file "$what" variables "$(head -c 65536 -- "$what" | tr -d '\000')"
+      say variables-file "$what" variables "$(head -c 524288 -- "$what" | tr -d '\000')"
     fi
   done
 }

@@ -181,12 +181,13 @@ drop_ins() {
   [ $# = 0 ] || say drop-ins "$(sha256sum -- "$@")"
 }
 
-# Files with settings that a start would read besides; their names may be patterns.
+# Files with settings that a start would read besides; their names may be patterns. A file that is cut
+# makes the answer too long as a whole, so no part of it counts as all settings.
 settings() {
   IFS=$newline
   for file in $1; do
     [ -f "$file" ] || continue
-    say settings-file "$file" settings "$(head -c 65536 -- "$file" | tr -d '\000')"
+    say settings-file "$file" settings "$(head -c 524288 -- "$file" | tr -d '\000')"
     directories="$directories$newline$(sed -n 's/^ETCD_DATA_DIR=["'\'']*\([^"'\'']*\).*/\1/p' "$file")"
     also=$(sed -n 's/^ETCD_CONFIG_FILE=["'\'']*\([^"'\'']*\).*/config \1/p
       s/^ETCD_PEER_CERT_FILE=["'\'']*\([^"'\'']*\).*/certificate \1/p' "$file")

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.script.HostScript;
+import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +59,18 @@ final class LookingAtSettingsTest {
                 .isEqualTo("config /etc/etcd.yaml\n");
         assertThat(shell("found='settings /x'; settings \"$1\" >/dev/null; echo \"$found\"", settings.toString()))
                 .isEqualTo("settings /x\nconfig /etc/etcd.yaml\n");
+    }
+
+    @Test
+    void a_long_environment_file_is_told_to_its_end_or_makes_the_whole_answer_too_long() throws Exception {
+        var settings = Files.writeString(temporary.resolve("etcd"), "# a\n".repeat(20_000) + "ETCD_NAME=last\n");
+        assertThat(ScriptOutput.parse(shell("settings \"$1\"", settings.toString()))
+                        .text("settings"))
+                .endsWith("ETCD_NAME=last");
+
+        Files.writeString(settings, "# a\n".repeat(200_000));
+        var out = shell("settings \"$1\"", settings.toString());
+        assertThat(new ScriptOutcome.Exited(0, out, "", Duration.ZERO).isCut()).isTrue();
     }
 
     @Test

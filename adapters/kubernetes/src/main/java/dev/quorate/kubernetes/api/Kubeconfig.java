@@ -32,6 +32,9 @@ record Kubeconfig(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /// The parser's time grows with the square of a line's length. A system's whole CA bundle takes 300 KiB.
+    private static final int MAX_YAML_LINE_LENGTH = 512 << 10;
+
     static Kubeconfig read(KubeconfigChoice choice, Map<String, String> environment, Path serviceAccount)
             throws KubernetesException {
         var candidates = choice.file().map(List::of).orElseGet(() -> listDefaultFiles(environment));
@@ -99,6 +102,10 @@ record Kubeconfig(
 
     /// Only the first document counts. The parser's message is left out: it quotes the line, which may hold a token.
     private static KubeconfigEntry parseYaml(Path file, String text) throws KubernetesException {
+        if (text.lines().anyMatch(line -> line.length() > MAX_YAML_LINE_LENGTH)) {
+            throw new KubeconfigEntry(file, MissingNode.getInstance())
+                    .refuse("it has a line longer than " + Amounts.bytes(MAX_YAML_LINE_LENGTH));
+        }
         var options = new LoaderOptions();
         options.setCodePointLimit(text.length());
         try {

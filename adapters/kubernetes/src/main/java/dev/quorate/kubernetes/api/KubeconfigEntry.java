@@ -1,12 +1,13 @@
 package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -46,10 +47,20 @@ record KubeconfigEntry(Path file, JsonNode fields) {
     /// Follows a byte order mark, which editors on Windows write.
     static String readText(Path file) throws KubernetesException {
         var text = new StringWriter();
-        try (var in = Files.newInputStream(file);
-                var reader = new UnicodeReader(new ByteArrayInputStream(in.readNBytes(MAX_FILE_BYTES)))) {
+        try (var reader = new UnicodeReader(new ByteArrayInputStream(WholeFile.read(file, MAX_FILE_BYTES)))) {
             reader.transferTo(text);
+            if (text.getBuffer().indexOf("\0") >= 0) {
+                throw new CharacterCodingException();
+            }
             return text.toString();
+        } catch (WholeFile.TooLargeException e) {
+            throw new KubernetesException(
+                    Kind.UNAUTHORIZED, String.valueOf(e.getMessage()), "Check that this is the right file.");
+        } catch (CharacterCodingException _) {
+            throw new KubernetesException(
+                    Kind.UNAUTHORIZED,
+                    file + " is not a text file",
+                    "Check that this is the right file, and save it as UTF-8.");
         } catch (IOException e) {
             throw new KubernetesException(
                     Kind.UNAUTHORIZED,

@@ -77,6 +77,34 @@ final class KubeconfigTest extends ApiFixture {
     }
 
     @Test
+    void a_file_above_the_limit_is_refused_although_its_beginning_is_valid() throws IOException {
+        var padded = server.kubeconfig(WITH_TOKEN) + "# padding\n".repeat(2 << 20);
+
+        assertThat(failureOf(() -> clientOf(padded)).why()).contains("config is larger than 16");
+    }
+
+    @Test
+    void a_huge_value_is_refused_before_it_is_parsed_and_a_whole_ca_bundle_is_not() throws IOException {
+        var valid = server.kubeconfig(WITH_TOKEN) + "unused: ";
+
+        assertThat(failureOf(() -> clientOf(valid + "a".repeat(15 << 20))).why())
+                .contains("a line longer than");
+        assertReadsPod(clientOf(valid + "a".repeat(400 << 10)));
+    }
+
+    @Test
+    void a_binary_file_is_called_that() throws IOException {
+        var gzip = new byte[] {0x1f, (byte) 0x8b, 8};
+        var zeros = new byte[4096];
+        for (var content : List.of(gzip, zeros)) {
+            var choice =
+                    new KubeconfigChoice(Optional.of(Files.write(folder.resolve("binary"), content)), Optional.empty());
+
+            assertThat(failureOf(() -> clientOf(choice)).why()).contains("binary is not a text file");
+        }
+    }
+
+    @Test
     void only_the_first_document_counts() throws IOException {
         assertReadsPod(clientOf(server.kubeconfig(WITH_TOKEN) + "---\n"));
         assertReadsPod(clientOf("---\n" + server.kubeconfig(WITH_TOKEN) + "---\ncurrent-context: other\n"));
