@@ -84,7 +84,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     /// A missing answer counts against the member only if the tunnel to it works.
     private EndpointView blameTunnelIfDown(Url endpoint, EndpointView view) {
-        return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
+        return view instanceof EndpointView.Silent(_, var evidence, var kind, _, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
                 ? tunnel.flatMap(way -> way.findFailure(endpoint))
                         .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, why))

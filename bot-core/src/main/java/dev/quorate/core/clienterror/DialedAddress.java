@@ -77,11 +77,13 @@ public record DialedAddress(Address host, int port) {
     private Optional<ObservedMember> findMember(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .filter(member -> !host.isLocal() && isAt(member))
+                .filter(member -> !seen.sharedHosts().contains(host)
+                        || member.view().endpoint().port() == port)
                 .findFirst();
     }
 
     private boolean isAt(ObservedMember member) {
-        return member.host().equals(host)
+        return member.view().endpoint().address().equals(host)
                 || member.addresses().contains(host.value())
                 || member.memberList().stream().anyMatch(one -> one.isAt(host) && one.isAt(member.host()));
     }

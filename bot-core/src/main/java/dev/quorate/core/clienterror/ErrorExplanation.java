@@ -129,7 +129,7 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
             return !error.facts().contains(ClusterFact.DIALED) || error.kind() == ClientError.Kind.VAGUE;
         }
         return finding.subject() instanceof Subject.Host(var host)
-                ? clear.downVoters().stream().anyMatch(voter -> voter.isAt(host))
+                ? clear.downVoters().stream().anyMatch(voter -> voter.isCalled(host))
                 : Findings.isAboutOpenRun(finding) && !clear.downVoters().isEmpty();
     }
 

@@ -29,9 +29,10 @@ public record AdvertisedClientUrls(ClusterState seen) {
                         && advertisedBy(member).isEmpty());
     }
 
-    /// Returns the members with the client URLs that tell on which host each of them is.
+    /// Returns the members with the client URLs that tell on which host each of them is, and with a label if they
+    /// share it.
     List<Member> locate(List<Member> members) {
-        return members.stream()
+        var located = members.stream()
                 .map(member -> {
                     var own = findOwnUrls(member, members);
                     return own.equals(member.clientUrls())
@@ -39,6 +40,7 @@ public record AdvertisedClientUrls(ClusterState seen) {
                             : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
                 })
                 .toList();
+        return seen.addLabels(located);
     }
 
     /// A member with etcd's default peer URL, which is on localhost, is where it answers. URLs that lead to another
@@ -52,6 +54,7 @@ public record AdvertisedClientUrls(ClusterState seen) {
                 .orElse(null);
         if (isPeerLocal
                 && endpoint != null
+                && !MemberLocator.isShared(endpoint, seen.endpoints())
                 && Stream.concat(Stream.of(endpoint), member.clientUrls().stream())
                         .anyMatch(url -> !url.address().isLocal())) {
             return List.of(endpoint);

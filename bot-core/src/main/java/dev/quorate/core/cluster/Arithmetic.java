@@ -10,9 +10,11 @@ import java.util.function.UnaryOperator;
 public record Arithmetic(List<Seat> seats) {
     /// A member, reduced to what the quorum depends on. `id` is NOBODY for a member that is only planned.
     public record Seat(MemberId id, Url peerUrl, String where, boolean voter, boolean healthy) {
-        /// Its host. A peer URL on loopback does not name that.
+        /// Its host, or its label on a shared host. A peer URL on loopback does not name that.
         public Address address() {
-            return peerUrl.address().isLocal() ? new Address(where) : peerUrl.address();
+            return peerUrl.address().isLocal() || where.startsWith(peerUrl.host() + ":")
+                    ? new Address(where)
+                    : peerUrl.address();
         }
 
         Seat withHealth(boolean now) {
@@ -26,6 +28,15 @@ public record Arithmetic(List<Seat> seats) {
 
     public Arithmetic {
         seats = List.copyOf(seats);
+    }
+
+    /// Returns what the member with this peer URL is called, or the host if there is none yet.
+    public Address nameOf(Url peerUrl) {
+        return seats.stream()
+                .filter(seat -> seat.peerUrl().equals(peerUrl))
+                .map(Seat::address)
+                .findFirst()
+                .orElse(peerUrl.address());
     }
 
     public static Arithmetic of(ClusterHealth.Clear health) {

@@ -49,13 +49,10 @@ public record BlockedMember(Member member, boolean certain) {
                 .isPresent();
     }
 
-    /// Members may share a host, so the port decides where it can.
     private static Optional<EndpointView> findSilentEndpoint(ClusterState seen, Member member) {
         return seen.endpoints().stream()
-                .filter(view -> view instanceof EndpointView.Silent
-                        && member.isAt(view.endpoint().address()))
-                .max(Comparator.comparing(view -> member.clientUrls().stream()
-                        .anyMatch(url -> url.port() == view.endpoint().port())));
+                .filter(view -> view instanceof EndpointView.Silent && seen.isEndpointOf(member, view))
+                .findFirst();
     }
 
     private static Optional<Boolean> readDefragMetric(ClusterState seen, Url endpoint) {

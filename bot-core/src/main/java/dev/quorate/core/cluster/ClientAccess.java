@@ -65,7 +65,7 @@ public record ClientAccess(ClusterState seen) {
     public List<Address> closedHosts() {
         return seen.endpoints().stream()
                 .filter(view -> findObstacle(view).isPresent())
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .distinct()
                 .sorted()
                 .toList();
@@ -77,7 +77,7 @@ public record ClientAccess(ClusterState seen) {
                 .filter(voter -> seen.answeringAs(voter.id())
                         .map(view -> findObstacle(view).isPresent())
                         .orElseGet(() -> seen.endpoints().stream()
-                                .anyMatch(view -> voter.isAt(view.endpoint().address()) && hasFailedToConnect(view))))
+                                .anyMatch(view -> seen.isEndpointOf(voter, view) && hasFailedToConnect(view))))
                 .toList();
     }
 
@@ -126,8 +126,7 @@ public record ClientAccess(ClusterState seen) {
     /// taken all its connections.
     private boolean mayBeVoting(Address host) {
         var timesOut = seen.endpoints().stream()
-                .anyMatch(
-                        view -> view.endpoint().address().equals(host) && view.isSilent(EndpointView.Silence.TIMEOUT));
+                .anyMatch(view -> seen.nameOf(view).equals(host) && view.isSilent(EndpointView.Silence.TIMEOUT));
         var hangs = timesOut && !mayBeAtFileLimit(host);
         return seen.facts(host)
                 .map(facts -> switch (facts.owner()) {

@@ -227,8 +227,7 @@ public sealed interface ClusterHealth permits Picture {
             return "it has never started";
         }
         for (var view : state.endpoints()) {
-            if (view instanceof EndpointView.Silent silent
-                    && member.isAt(view.endpoint().address())) {
+            if (view instanceof EndpointView.Silent silent && state.isEndpointOf(member, view)) {
                 return silent.why();
             }
         }

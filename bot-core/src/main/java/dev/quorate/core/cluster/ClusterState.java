@@ -117,7 +117,7 @@ public record ClusterState(
 
     /// Returns every host that was observed or that answers at an endpoint.
     public List<Address> addresses() {
-        var answering = answered().stream().map(view -> view.endpoint().address());
+        var answering = answered().stream().map(this::nameOf);
         return Stream.concat(hosts.stream().map(HostView::address), answering)
                 .distinct()
                 .toList();
@@ -133,7 +133,9 @@ public record ClusterState(
     }
 
     boolean seemsRetired(Address host) {
-        return endpoints.stream().noneMatch(view -> view.endpoint().address().equals(host))
+        return endpoints.stream()
+                        .noneMatch(view -> view.endpoint().address().equals(host)
+                                || nameOf(view).equals(host))
                 && unit(host)
                         .filter(unit -> unit.running() || unit.masked() || isMeantToRun(host, unit))
                         .isEmpty();
@@ -196,20 +198,17 @@ public record ClusterState(
 
     /// Returns the first endpoint on this host that answers.
     public Optional<EndpointView.Answered> findAnswerAt(Address host) {
-        return answered().stream()
-                .filter(view -> view.endpoint().address().equals(host))
-                .findFirst();
+        return answered().stream().filter(view -> nameOf(view).equals(host)).findFirst();
     }
 
     public boolean isServingAt(Address host) {
-        return servingEndpoints().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host));
+        return servingEndpoints().stream().anyMatch(view -> nameOf(view).equals(host));
     }
 
     /// Whether an endpoint on this host neither answers nor refuses the connection.
     public boolean isUnresponsiveAt(Address host) {
         return endpoints.stream()
-                .anyMatch(view -> view.endpoint().address().equals(host)
+                .anyMatch(view -> nameOf(view).equals(host)
                         && view instanceof EndpointView.Silent silent
                         && silent.kind() != EndpointView.Silence.REFUSED);
     }
@@ -222,16 +221,19 @@ public record ClusterState(
     /// Returns the hosts of the voters. If no list is known, the endpoints stand for them, except those that answer as
     /// learners.
     public List<Address> voterHosts() {
-        var hosts = endpoints.stream().map(view -> view.endpoint().address()).toList();
-        var voters = lastMemberList().stream()
-                .filter(Member::voter)
-                .map(member -> Stream.concat(hosts.stream(), addresses().stream())
-                        .filter(member::isAt)
+        var hosts = endpoints.stream().map(this::nameOf).toList();
+        var unpaired = MemberLocator.of(this).listUnpaired().iterator();
+        var voters = new ArrayList<Address>();
+        for (var member : lastMemberList()) {
+            if (member.voter()) {
+                voters.add(Stream.concat(hosts.stream(), addresses().stream())
+                        .filter(member::isCalled)
                         .findFirst()
-                        .orElseGet(member::address))
-                .toList();
+                        .orElseGet(() -> unpaired.hasNext() ? nameOf(unpaired.next()) : member.address()));
+            }
+        }
         if (!voters.isEmpty()) {
-            return voters;
+            return List.copyOf(voters);
         }
         var possible = hosts.stream()
                 .filter(host -> findAnswerAt(host)
@@ -298,8 +300,7 @@ public record ClusterState(
 
     private boolean isRefusing(Member member) {
         return endpoints.stream()
-                .anyMatch(
-                        view -> member.isAt(view.endpoint().address()) && view.isSilent(EndpointView.Silence.REFUSED));
+                .anyMatch(view -> isEndpointOf(member, view) && view.isSilent(EndpointView.Silence.REFUSED));
     }
 
     /// The endpoint that answers as this member, if any does.
@@ -315,7 +316,54 @@ public record ClusterState(
 
     /// Checks whether an endpoint at this member's address was queried. If not, it counts as down but may be alive.
     public boolean asked(Member member) {
-        return endpoints.stream().anyMatch(view -> member.isAt(view.endpoint().address()));
+        return endpoints.stream().anyMatch(view -> isEndpointOf(member, view))
+                || (member.started() && !MemberLocator.of(this).listUnpaired().isEmpty());
+    }
+
+    /// Returns what messages and commands call the member behind this endpoint. That is the endpoint's host, unless
+    /// other endpoints or members share it. So it is no address to connect to.
+    public Address nameOf(EndpointView view) {
+        var host = view.endpoint().address();
+        return host.isLocal() || MemberLocator.isAnyShared(endpoints)
+                ? MemberLocator.of(this).nameOf(view)
+                : host;
+    }
+
+    /// Returns the name of the member at this endpoint, or its host if it was not observed.
+    public Address nameOf(Url endpoint) {
+        return endpoints.stream()
+                .filter(view -> view.endpoint().equals(endpoint))
+                .findFirst()
+                .map(this::nameOf)
+                .orElse(endpoint.address());
+    }
+
+    /// Like [#nameOf(EndpointView)], and a host comes with its port if that is not the usual one.
+    public String describe(EndpointView view) {
+        var name = nameOf(view);
+        return name.equals(view.endpoint().address()) ? view.endpoint().brief() : name.value();
+    }
+
+    /// Returns the hosts on which several members run.
+    public List<Address> sharedHosts() {
+        return MemberLocator.of(this).listSharedHosts();
+    }
+
+    /// Returns the one of these members that is behind this endpoint. Empty if several fit.
+    public Optional<Member> findMemberBehind(EndpointView view, List<Member> members) {
+        return new MemberLocator(endpoints, members).findMember(view);
+    }
+
+    /// Returns a list that a member has sent, with labels for those that share a host.
+    public List<Member> addLabels(List<Member> listed) {
+        return listed.stream()
+                .map(new MemberLocator(endpoints, listed)::addLabel)
+                .toList();
+    }
+
+    /// Whether this endpoint is where the member would answer.
+    public boolean isEndpointOf(Member member, EndpointView view) {
+        return member.isCalled(nameOf(view));
     }
 
     /// Returns a copy with a newer view of one host.

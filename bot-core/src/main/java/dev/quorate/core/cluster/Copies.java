@@ -283,7 +283,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private List<Optional<Instant>> creationTimes() {
         return cluster.healthyVoters().stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
-                .map(view -> seen.data(view.endpoint().address())
+                .map(view -> seen.data(seen.nameOf(view))
                         .flatMap(DataDirectory::times)
                         .flatMap(DataTimes::born))
                 .toList();

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The answer of one configured endpoint during an observation, or its failure to answer.
 public sealed interface EndpointView {
@@ -20,6 +21,14 @@ public sealed interface EndpointView {
             return reading instanceof Current;
         }
 
+        /// Returns its member list, which may be stale or empty without a quorum.
+        public List<Member> listedMembers() {
+            return switch (reading) {
+                case Current current -> current.members();
+                case NotCurrent stale -> stale.members();
+            };
+        }
+
         /// Returns the member list that it has read through a quorum; empty if it has not.
         List<Member> currentMembers() {
             return reading instanceof Current current ? current.members() : List.of();
@@ -27,7 +36,13 @@ public sealed interface EndpointView {
     }
 
     /// It did not answer: refused, timed out, wrong certificate, no permission. `why` is one clause for people.
-    record Silent(Url endpoint, Evidence evidence, Silence kind, String why) implements EndpointView {}
+    /// `lastMember` has last answered there, if the bot remembers that.
+    record Silent(Url endpoint, Evidence evidence, Silence kind, String why, Optional<Member> lastMember)
+            implements EndpointView {
+        public Silent(Url endpoint, Evidence evidence, Silence kind, String why) {
+            this(endpoint, evidence, kind, why, Optional.empty());
+        }
+    }
 
     /// Why an endpoint is silent, where the reason affects a decision. DENIED means that we cannot see the
     /// members, never that there are none.

@@ -9,6 +9,7 @@ import java.util.Optional;
 /// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell
 public record Launch(Kind kind, Optional<String> dataDirectory) {
     public enum Kind {
+        /// Anything but kubeadm. A command line does not show systemd, so a unit is only assumed.
         UNIT,
         KUBEADM
     }

@@ -1,11 +1,19 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.Optional;
 
 /// An entry of the cluster's member list. `name` and `clientUrls` are empty until the member has started once. The
 /// list shows a dead member as "started", too.
-public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner)
+///
+/// - `label`: what an observation calls a member that shares its host, such as `127.0.0.1:22379`. It is no host
+public record Member(
+        MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner, Optional<Address> label)
         implements Comparable<Member> {
+    public Member(MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner) {
+        this(id, name, peerUrls, clientUrls, learner, Optional.empty());
+    }
+
     public Member {
         peerUrls = peerUrls.stream().sorted().toList();
         clientUrls = clientUrls.stream().sorted().toList();
@@ -19,9 +27,18 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
         return !name.isEmpty();
     }
 
-    /// Case does not matter in the name of a host.
+    Member withLabel(Address own) {
+        return new Member(id, name, peerUrls, clientUrls, learner, Optional.of(own));
+    }
+
+    /// Whether this is its host or its label. Case does not matter in the name of a host.
     public boolean isAt(Address address) {
-        return isAt(address, peerUrls) || isAt(address, clientUrls);
+        return isAt(address, peerUrls) || isAt(address, clientUrls) || label.equals(Optional.of(address));
+    }
+
+    /// Whether this address means this member, and no neighbor on its host.
+    public boolean isCalled(Address address) {
+        return label.map(address::equals).orElseGet(() -> isAt(address));
     }
 
     private static boolean isAt(Address address, List<Url> urls) {
@@ -41,9 +58,19 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
         return peerUrls.contains(url);
     }
 
-    /// Returns the member's host, for messages. Ids and names alone mean nothing to someone paged at night.
-    /// A peer URL on loopback names no host, so a client URL stands in for it.
+    /// Returns the member's host or its label, for messages. Ids and names alone mean nothing to someone paged at
+    /// night.
     public String where() {
+        return label.map(Address::value).orElseGet(this::findHost);
+    }
+
+    /// Returns its host, which other members may share.
+    public Address host() {
+        return new Address(findHost());
+    }
+
+    /// A peer URL on loopback names no host, so a client URL stands in for it.
+    private String findHost() {
         if (peerUrls.isEmpty()) {
             return id.hex();
         }
@@ -58,7 +85,7 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
                 .host();
     }
 
-    /// Its host, as a command names it.
+    /// Its host or its label, as a command names it.
     public Address address() {
         return new Address(where());
     }

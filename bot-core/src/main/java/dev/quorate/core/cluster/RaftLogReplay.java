@@ -34,7 +34,7 @@ public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
     public static RaftLogReplay estimateForJoiner(Address joiner, ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.status().version().generation() == Generation.V3)
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .filter(source -> !source.equals(joiner))
                 .map(source -> estimateFromSource(source, seen))
                 .max(Comparator.comparingLong(RaftLogReplay::peakBytes))

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Says that members have begun or ceased to answer.
@@ -11,12 +12,22 @@ public final class ReachabilityText {
     /// Returns one sentence for each kind of change, with all the hosts that it applies to.
     ///
     /// - `changed`: the endpoints that answer now and did not before, or the other way round
+    public static List<String> describeChanges(List<EndpointView> changed, ClusterState seen) {
+        return describeChanges(changed, seen::nameOf);
+    }
+
+    /// @deprecated It cannot tell members on one host apart. Pass the observation too.
+    @Deprecated
     public static List<String> describeChanges(List<EndpointView> changed) {
+        return describeChanges(changed, view -> view.endpoint().address());
+    }
+
+    private static List<String> describeChanges(List<EndpointView> changed, Function<EndpointView, Address> names) {
         var hosts = changed.stream()
                 .collect(Collectors.groupingBy(
                         ReachabilityText::describeChange,
                         LinkedHashMap::new,
-                        Collectors.mapping(view -> view.endpoint().address().value(), Collectors.toList())));
+                        Collectors.mapping(view -> names.apply(view).value(), Collectors.toList())));
         return hosts.entrySet().stream()
                 .map(change -> Amounts.list(change.getValue()) + change.getKey())
                 .toList();

@@ -124,7 +124,7 @@ public record SplitBrain(List<Side> sides) {
 
     /// Cloned machines may share their machine id, but not their boot id.
     private static Optional<String> identifyMachine(Answered view, ClusterState seen) {
-        var host = view.endpoint().address();
+        var host = seen.nameOf(view);
         var runs = seen.unit(host).filter(HostView.UnitFacts::running).isPresent();
         var ownWal =
                 seen.wal(host).filter(wal -> wal.member().equals(view.status().memberId()));
@@ -222,7 +222,7 @@ public record SplitBrain(List<Side> sides) {
     }
 
     private static Side buildSide(List<Answered> answers, List<Address> more, ClusterState seen) {
-        var hosts = Stream.concat(answers.stream().map(view -> view.endpoint().address()), more.stream())
+        var hosts = Stream.concat(answers.stream().map(seen::nameOf), more.stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -230,7 +230,7 @@ public record SplitBrain(List<Side> sides) {
         return Copy.furthestFirst(answers, copyOf).stream()
                 .min(Comparator.comparing(
                         view -> !view.status().memberId().equals(view.status().leader())))
-                .map(view -> new Side(hosts, view.endpoint().address(), copyOf.apply(view), answers))
+                .map(view -> new Side(hosts, seen.nameOf(view), copyOf.apply(view), answers))
                 .orElseGet(() -> new Side(hosts, hosts.getFirst(), Copy.on(hosts.getFirst(), seen), answers));
     }
 

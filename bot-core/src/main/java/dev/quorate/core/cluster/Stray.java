@@ -33,7 +33,7 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
         return rest.health() instanceof ClusterHealth.Clear health
                         && health.quorum().holds()
                 ? health.members().stream()
-                        .filter(member -> member.isAt(view.endpoint().address()) && !health.healthy(member))
+                        .filter(member -> rest.isEndpointOf(member, silent) && !health.healthy(member))
                         .findFirst()
                         .map(member -> new Stray(view, member, rest, health))
                 : Optional.empty();
@@ -47,7 +47,7 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
     }
 
     public Address host() {
-        return view.endpoint().address();
+        return member.label().orElse(view.endpoint().address());
     }
 
     public long revision() {

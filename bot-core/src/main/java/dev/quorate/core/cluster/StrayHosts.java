@@ -42,11 +42,7 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
                 || new Copies(rest, health).lost().isPresent()) {
             return Optional.empty();
         }
-        var hosts = others.stream()
-                .map(view -> view.endpoint().address())
-                .distinct()
-                .sorted()
-                .toList();
+        var hosts = others.stream().map(seen::nameOf).distinct().sorted().toList();
         var wereRetired = hosts.stream().allMatch(host -> hasDataSetAside(host, seen))
                 && seen.lineage().current().equals(Optional.of(health.id()))
                 && others.stream().allMatch(view -> listsOnly(view, hosts));

@@ -57,7 +57,7 @@ record TrustedMemberList(List<Member> members, Optional<Copy> source) {
 
     private static Optional<List<Member>> readReportedList(Address host, ClusterState seen) {
         return seen.answered().stream()
-                .filter(view -> view.endpoint().address().equals(host))
+                .filter(view -> seen.nameOf(view).equals(host))
                 .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var listed)
                         ? listed
                         : List.<Member>of())

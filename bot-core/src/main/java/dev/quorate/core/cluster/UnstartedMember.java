@@ -40,7 +40,7 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
             return seen;
         }
         var views = new ArrayList<>(seen.endpoints());
-        views.replaceAll(view -> view.endpoint().address().equals(host) && isStray(view, seen)
+        views.replaceAll(view -> seen.nameOf(view).equals(host) && isStray(view, seen)
                 ? new EndpointView.Silent(
                         view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs a cluster of its own")
                 : view);

@@ -17,8 +17,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// Empty if no host is seen to have the member, or if several are.
     public static Optional<Whereabouts> of(ClusterState seen, ClusterId cluster, Member member) {
         var log = Optional.of(new HostView.WalIdentity(member.id(), cluster));
-        var answering =
-                seen.answeringAs(member.id()).map(view -> view.endpoint().address());
+        var answering = seen.answeringAs(member.id()).map(seen::nameOf);
         var hosts = seen.hosts().stream()
                 .filter(host -> answering.map(host.address()::equals).orElse(true))
                 .filter(host -> host.wal().equals(log))

@@ -1,12 +1,14 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// A typed line split into words, with two clauses separated: a trailing `on CLUSTER`, and `because REASON` after
 /// everything else. Commas separate words as blanks do. The reason keeps its case and blanks; everything else is
@@ -17,7 +19,8 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     private static final String QUOTES = "\"'`\u201c\u201d\u201e\u2018\u2019\u201a\u00ab\u00bb";
     private static final Pattern URL = Pattern.compile("(?i)https?://([^/]+)/?");
     private static final Pattern BRACKETED_HOST = Pattern.compile("\\[([^\\]]+)](:\\d+)?");
-    private static final Pattern HOST_WITH_ETCD_PORT = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
+    private static final Pattern HOST_WITH_ETCD_PORT = Pattern.compile(
+            Url.USUAL_PORTS.stream().map(String::valueOf).collect(Collectors.joining("|", "([^:]+):(", ")")));
 
     private static final Pattern POST_MORTEM = Pattern.compile("(?i)^\\s*+post[- ]mortem\\b");
     /// Every repetition is possessive, so that it matches in one pass.

@@ -175,7 +175,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         }
         var readLog = seen.answered().stream()
                 .limit(1)
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .map(host -> new Cure.Command("Read the log of a member:", BotCommand.logs(host)));
         return finding.meaning("The members are running, and I do not know why they elect no leader. The usual causes"
                         + " are a blocked peer port and a slow disk.")

@@ -78,22 +78,21 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         for (var member : clear.members()) {
             if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
                     && !isExplained(
-                            finding -> finding.subject() instanceof Subject.Host(var host) && member.isAt(host))) {
+                            finding -> finding.subject() instanceof Subject.Host(var host) && member.isCalled(host))) {
                 down.add(memberDownFinding(new Address(member.where()), member.endpoint(), why));
             }
         }
         var access = new ClientAccess(seen);
         for (var view : seen.endpoints()) {
-            var host = view.endpoint().address();
+            var host = seen.nameOf(view);
             access.findObstacle(view)
                     .filter(_ -> !isExplained(finding -> finding.isOn(host) && Findings.isAboutCertificates(finding)))
-                    .ifPresent(why -> down.add(closedPortFinding(view.endpoint(), why)));
+                    .ifPresent(why -> down.add(closedPortFinding(host, view.endpoint(), why)));
         }
         return List.copyOf(down);
     }
 
-    private static Finding closedPortFinding(Url endpoint, String why) {
-        var host = endpoint.address();
+    private static Finding closedPortFinding(Address host, Url endpoint, String why) {
         return NEW_CONNECTIONS_FAIL
                 .on(host, "New clients cannot connect to " + endpoint.brief() + ": " + why + ".")
                 .meaning("The member still serves the connections that are open. Do not restart it, which would end"
@@ -111,8 +110,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         return ObservedMember.all(seen).stream()
                 .filter(member -> !isExplained(finding -> finding.isOn(member.host())))
                 .flatMap(member -> member.silence().stream())
-                .map(silent -> memberDownFinding(
-                        silent.endpoint().address(), silent.endpoint().brief(), silent.why()))
+                .map(silent -> memberDownFinding(seen.nameOf(silent), seen.describe(silent), silent.why()))
                 .toList();
     }
 
@@ -130,7 +128,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     private Finding memberDownFinding(Address host, String name, String why) {
         var isApart = seen.health() instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
-                        .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
+                        .anyMatch(view -> seen.describe(view).equals(name) && !clear.isFollowedBy(view.status()));
         var state = isApart
                 ? " answers, but does not follow the leader. Either an election is in progress, or it is"
                         + " cut off from the other members."
@@ -252,6 +250,12 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 .map(view ->
                         view instanceof HostView.Unreached away && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
                 .orElse(seen.hosts().isEmpty());
+        if (ObservedMember.at(host, seen)
+                .filter(member ->
+                        seen.sharedHosts().contains(member.view().endpoint().address()))
+                .isPresent()) {
+            return "It shares its host with other members, so I cannot inspect it there." + hint.orElse("");
+        }
         return hasNoLogin
                 ? (hint.orElse("")
                                 + " With an SSH login, I could read the state of etcd's unit, its journal and the"

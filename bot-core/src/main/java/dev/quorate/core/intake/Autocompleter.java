@@ -82,8 +82,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
         var members = queue.lastMembers();
         var names = queue.inventory().podNames();
         var all = members.isEmpty()
-                ? queue.inventory().endpoints().stream()
-                        .map(endpoint -> CompletionItem.of(endpoint.address().value()))
+                ? queue.inventory().endpoints().stream().map(endpoint -> CompletionItem.of(endpoint.brief()))
                 : members.stream().map(member -> toCandidate(member, members));
         return all.map(item -> new CompletionItem(names.shorten(item.value()), names.shorten(item.label())));
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
@@ -137,7 +138,7 @@ public record QuietHandler(
                 : findMember(queue, target).orElse(null);
         if (host == null) {
             var hosts = queue.inventory().endpoints().stream()
-                    .map(Url::host)
+                    .map(Url::brief)
                     .distinct()
                     .toList();
             notifier.refuse(
@@ -193,6 +194,12 @@ public record QuietHandler(
     }
 
     private static Optional<String> findMember(ClusterState seen, Target target) {
+        if (seen.sharedHosts().contains(new Address(target.word()))) {
+            var meant = seen.endpoints().stream()
+                    .filter(view -> view.endpoint().isMeantBy(target.word()))
+                    .toList();
+            return meant.size() == 1 ? Optional.of(seen.nameOf(meant.getFirst()).value()) : Optional.empty();
+        }
         return HostFinder.find(seen, target)
                 .map(host -> seen.lastMemberList().stream()
                         .filter(member -> member.isAt(host))

@@ -52,8 +52,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
         var step = plan.step(number);
         return switch (step.action()) {
             case Action.Look _ -> labelReadOnlyStep(plan, number);
-            case Action.SaveSnapshot save ->
-                withoutHost("Snapshot from " + save.endpoint().host(), StepRole.BACK_UP);
+            case Action.SaveSnapshot _ -> withoutHost("Snapshot from " + step.target(), StepRole.BACK_UP);
             case Action.MoveLeader move
             when PlanPhase.hasRollingRestart(plan) && !wasInitialLeader(plan, move.from()) ->
                 withoutHost("Move leadership if it is the leader", StepRole.HAND_OVER);
@@ -63,15 +62,14 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                 onHost(hostOfMember(plan, member), "Remove the member", StepRole.TAKE_OUT);
             case Action.AddLearner(var url) -> onHost(url.host(), "Add a learner", StepRole.JOIN);
             case Action.AddVoter(var url) -> onHost(url.host(), "Add a voter", StepRole.JOIN);
-            case Action.Promote(var url) -> onHost(url.host(), "Promote", StepRole.JOIN);
+            case Action.Promote(var url) -> onHost(plan.start().nameOf(url).value(), "Promote", StepRole.JOIN);
             case Action.RemoveAdded(var url) -> onHost(url.host(), "Remove the new member", StepRole.TAKE_OUT);
             case Action.UpdatePeerUrl update -> onHost(update.peerUrl().host(), "Set its peer URL", StepRole.TIDY);
             case Action.DisarmCorrupt _ -> withoutHost("Clear the alarm CORRUPT", StepRole.TIDY);
             case Action.DisarmAlarms _ -> withoutHost("Clear the alarms", StepRole.TIDY);
             case Action.DisarmNoSpace _ -> withoutHost("Clear the alarm NOSPACE", StepRole.DISARM);
             case Action.OnKeys _ -> withoutHost(step.title(), StepRole.REPAIR);
-            case Action.Compact compact ->
-                withoutHost("Compact " + compact.endpoint().host(), StepRole.COMPACT);
+            case Action.Compact _ -> withoutHost("Compact " + step.target(), StepRole.COMPACT);
             case Action.Defragment one ->
                 withoutHost("Defragment " + hostOfMember(plan, one.member()), StepRole.DEFRAGMENT);
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);

@@ -106,7 +106,7 @@ public final class AbortedRunText {
                 .action()
                 .as(Action.Defragment.class)
                 .filter(_ -> progress.begun() > progress.verified())
-                .map(one -> " etcd may still be defragmenting " + one.endpoint().host()
+                .map(one -> " etcd may still be defragmenting " + one.endpoint().brief()
                         + ", and will finish that by itself.")
                 .orElse("");
     }

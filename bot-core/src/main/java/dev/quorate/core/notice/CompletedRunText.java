@@ -155,8 +155,15 @@ public final class CompletedRunText {
         return end.equals(hostsOf(plan.start()))
                         || plan.actions(PodAction.class).findAny().isPresent()
                 ? ""
-                : " The members have changed. Set `endpoints` in my configuration to these hosts: "
+                : " The members have changed. Set `endpoints` in my configuration to "
+                        + (usesLocalPort(plan) ? "the ports of these members: " : "these hosts: ")
                         + String.join(", ", end) + ".";
+    }
+
+    /// Behind published ports, the members' own names do not work as endpoints.
+    private static boolean usesLocalPort(Plan plan) {
+        return plan.actions(Action.SaveSnapshot.class)
+                .anyMatch(save -> save.endpoint().address().isLocal());
     }
 
     private static Set<String> hostsOf(Arithmetic members) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Fingerprint.Difference;
 import dev.quorate.core.cluster.MemberFact;
+import dev.quorate.core.plan.Plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,9 +98,9 @@ public final class DriftText {
         var at = one.subject();
         return switch (one.kind()) {
             case "cluster" -> describeClusterChange(one);
-            case "member" -> describeMemberChange(one, hostOfMember(before, at));
-            case "health" -> hostOfMember(before, at) + describeTransition(one.was(), one.is());
-            case "version" -> "etcd on " + hostOfMember(before, at) + describeTransition(one.was(), one.is());
+            case "member" -> describeMemberChange(one, nameOfMember(before, at));
+            case "health" -> nameOfMember(before, at) + describeTransition(one.was(), one.is());
+            case "version" -> "etcd on " + nameOfMember(before, at) + describeTransition(one.was(), one.is());
             case "alarm" ->
                 "the " + at.substring(at.lastIndexOf('/') + 1) + " alarm was "
                         + (one.is().isEmpty() ? "disarmed" : "raised");
@@ -199,7 +200,28 @@ public final class DriftText {
         return fact.split(" ", 2)[0];
     }
 
-    static String hostOfMember(Fingerprint seen, String id) {
+    static String nameOfMember(Plan plan, Fingerprint seen, String id) {
+        return plan.start().seats().stream()
+                .filter(seat -> seat.id().hex().equals(id))
+                .filter(seat -> seen.member(id)
+                        .filter(member -> member.isAt(seat.peerUrl()))
+                        .isPresent())
+                .map(seat -> seat.address().value())
+                .findFirst()
+                .orElseGet(() -> nameOfMember(seen, id));
+    }
+
+    /// A fingerprint has no labels, so the id tells members on one host apart.
+    private static String nameOfMember(Fingerprint seen, String id) {
+        var host = hostOfMember(seen, id);
+        var onHost = seen.facts().keySet().stream()
+                .filter(key -> key.startsWith("member/"))
+                .filter(key ->
+                        hostOfMember(seen, key.substring("member/".length())).equals(host));
+        return onHost.count() > 1 ? "member " + id + " on " + host : host;
+    }
+
+    private static String hostOfMember(Fingerprint seen, String id) {
         return seen.member(id).flatMap(MemberFact::host).orElse(id);
     }
 }

@@ -208,7 +208,7 @@ public final class EventNotices {
         var action = actions.getFirst();
         // What etcd answers to a call only repeats the action. A host or a download has more to tell.
         var isRepeated = action.effects().host().isEmpty() && action.effects().pace() != Effects.Pace.DOWNLOADS_DATA;
-        return StepResultText.of(action, now.plan().fingerprint())
+        return StepResultText.of(action, now.plan())
                 .map(result -> result + (isRepeated ? ". I am verifying the result." : ". For information: " + details))
                 .orElse(details);
     }
@@ -224,7 +224,7 @@ public final class EventNotices {
         }
         var isChecked = event.checks().map(RunEvent.Checks::passed).orElse(true);
         var proof = (isChecked ? "Verified: " : "Not checked: ") + event.proof();
-        return StepResultText.of(step.action(), now.plan().fingerprint())
+        return StepResultText.of(step.action(), now.plan())
                 .map(result -> result + ". " + proof)
                 .orElse(proof);
     }
@@ -260,7 +260,7 @@ public final class EventNotices {
                         .member(id)
                         .filter(member -> !member.learner())
                         .isPresent())
-                .map(id -> DriftText.hostOfMember(event.seen(), id))
+                .map(id -> DriftText.nameOfMember(plan, event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
             return "health: " + HealthText.describeAfterStep(event, plan);
@@ -270,12 +270,12 @@ public final class EventNotices {
                 + (down.isEmpty()
                         ? ""
                         : " " + Amounts.list(down) + Amounts.plural(down.size(), " is", " are") + " down.")
-                + describeLeader(event.seen());
+                + describeLeader(plan, event.seen());
     }
 
-    private static String describeLeader(Fingerprint seen) {
+    private static String describeLeader(Plan plan, Fingerprint seen) {
         var leader = seen.facts().get("leader");
-        return leader == null ? "" : " The leader is " + DriftText.hostOfMember(seen, leader) + ".";
+        return leader == null ? "" : " The leader is " + DriftText.nameOfMember(plan, seen, leader) + ".";
     }
 
     private static boolean isHostOutput(RunEvent event) {

@@ -1,7 +1,8 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import java.util.Optional;
 
@@ -10,28 +11,23 @@ final class StepResultText {
     private StepResultText() {}
 
     /// Returns a sentence without its full stop; empty for a step that only reads.
-    ///
-    /// - `members`: an observation that lists the members that the step names
-    static Optional<String> of(Action action, Fingerprint members) {
+    static Optional<String> of(Action action, Plan plan) {
         return switch (action) {
             case Action.Look _ -> Optional.empty();
-            case Action.OnCluster call -> Optional.of(describeCall(call, members));
+            case Action.OnCluster call -> Optional.of(describeCall(call, plan));
             case Action.OnHost work -> Optional.of(describeWork(work) + " on " + work.host());
         };
     }
 
-    private static String describeCall(Action.OnCluster call, Fingerprint members) {
+    private static String describeCall(Action.OnCluster call, Plan plan) {
         return switch (call) {
             case Action.SaveSnapshot save ->
-                "Saved a snapshot from " + save.endpoint().host();
-            case Action.MoveLeader move ->
-                "Moved leadership away from "
-                        + DriftText.hostOfMember(members, move.from().hex());
-            case Action.RemoveMember(var member) ->
-                "Removed " + DriftText.hostOfMember(members, member.hex()) + " from the cluster";
+                "Saved a snapshot from " + save.endpoint().brief();
+            case Action.MoveLeader move -> "Moved leadership away from " + nameOf(move.from(), plan);
+            case Action.RemoveMember(var member) -> "Removed " + nameOf(member, plan) + " from the cluster";
             case Action.AddLearner(var url) -> "Added " + url.host() + " to the cluster as a learner";
             case Action.AddVoter(var url) -> "Added " + url.host() + " to the cluster as a voting member";
-            case Action.Promote(var url) -> "Promoted " + url.host() + " from learner to voting member";
+            case Action.Promote(var url) -> "Promoted " + plan.start().nameOf(url) + " from learner to voting member";
             case Action.RemoveAdded(var url) -> "Removed the new member " + url.host() + " from the cluster";
             case Action.UpdatePeerUrl update -> "Changed a member's peer URL to " + update.peerUrl();
             case Action.DisarmCorrupt _ -> "Disarmed the CORRUPT alarm";
@@ -42,8 +38,12 @@ final class StepResultText {
             case Action.RevertKeys _ -> "Reverted the keys that nobody had changed";
             case Action.UndoRevertedKeys _ -> "Put back the replaced keys that nobody had changed";
             case Action.RemoveRestoredKeys _ -> "Deleted the restored keys that nobody had changed";
-            case Action.Defragment one -> "Defragmented " + one.endpoint().host();
+            case Action.Defragment one -> "Defragmented " + nameOf(one.member(), plan);
         };
+    }
+
+    private static String nameOf(MemberId member, Plan plan) {
+        return DriftText.nameOfMember(plan, plan.fingerprint(), member.hex());
     }
 
     private static String describeWork(Action.OnHost work) {

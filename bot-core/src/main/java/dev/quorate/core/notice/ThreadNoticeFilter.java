@@ -113,7 +113,7 @@ public final class ThreadNoticeFilter {
         if (event.already()) {
             return "Step " + position + " had nothing to change: " + proof;
         }
-        return StepResultText.of(step.action(), now.plan().fingerprint())
+        return StepResultText.of(step.action(), now.plan())
                 .map(result -> result + " (step " + position + ").")
                 .orElse("The check in step " + position + " passed: " + proof);
     }

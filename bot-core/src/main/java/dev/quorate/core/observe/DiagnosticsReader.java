@@ -24,15 +24,15 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
         var alone = !all && !hasIsolatedMember(seen);
         var well = seen.answered().stream()
                 .filter(view -> alone && view.isServing() && !(seen.health() instanceof ClusterHealth.Blind))
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .toList();
         var hosts = seen.hosts().stream()
                 .map(HostView::address)
                 .filter(host -> !well.contains(host))
                 .toList();
         var endpoints = seen.endpoints().stream()
+                .filter(view -> !well.contains(seen.nameOf(view)))
                 .map(EndpointView::endpoint)
-                .filter(url -> !well.contains(url.address()))
                 .toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var diagnostics = threads.submit(() -> new HostDiagnosticsReader(cluster, clock).read(hosts, seen));

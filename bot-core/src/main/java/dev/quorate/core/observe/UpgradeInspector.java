@@ -58,7 +58,7 @@ public record UpgradeInspector(ClusterReader cluster) {
             cluster.etcd()
                     .readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE)
                     .latest()
-                    .ifPresent(sample -> metrics.put(endpoint.address(), sample));
+                    .ifPresent(sample -> metrics.put(seen.nameOf(endpoint), sample));
         }
         var probes = seen.voterHosts().stream()
                 .filter(host -> serving.isEmpty() && seen.unit(host).isPresent())

@@ -228,10 +228,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     private static Optional<Url> findPeerUrl(EndpointView at, ClusterState seen) {
         var endpoint = at.endpoint();
         var listed = seen.answered().stream()
-                .flatMap(view -> switch (view.reading()) {
-                    case EndpointView.Current current -> current.members().stream();
-                    case EndpointView.NotCurrent stale -> stale.members().stream();
-                })
+                .flatMap(view -> view.listedMembers().stream())
                 .filter(member -> !(at instanceof EndpointView.Answered own)
                         || own.status().memberId().equals(member.id()))
                 .flatMap(member -> member.peerUrls().stream())

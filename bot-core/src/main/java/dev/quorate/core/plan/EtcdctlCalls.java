@@ -3,6 +3,7 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.KeyPairPaths;
@@ -36,6 +37,17 @@ record EtcdctlCalls(ClusterState seen, Credentials bot) {
                 .sorted()
                 .flatMap(url -> Url.parse(url).stream())
                 .toList();
+    }
+
+    /// `--cluster` dials what the members advertise. Behind the ports of one host, that may not work from outside.
+    String replaceClusterFlag(String command) {
+        if (seen.sharedHosts().isEmpty()) {
+            return command;
+        }
+        var called = findEndpointsIn(Stream.of(command));
+        var others = seen.answered().stream().map(EndpointView::endpoint).filter(url -> !called.contains(url));
+        return command.replace(
+                " --cluster", others.map(url -> " --endpoints=" + url).collect(Collectors.joining()));
     }
 
     /// Prefers the endpoint's own host. A masked unit does not show its certificates.

@@ -142,8 +142,9 @@ final class PastedScript {
         lines.addAll(List.of("exec </dev/null", ""));
         lines.addAll(preflight);
         endpoints.forEach(endpoint -> lines.add("run etcdctl --endpoints=" + endpoint + " version"));
-        lines.addAll(cluster);
-        lines.addAll(steps);
+        Stream.concat(cluster.stream(), steps.stream())
+                .map(calls::replaceClusterFlag)
+                .forEach(lines::add);
         lines.addAll(List.of("", "echo all >\"$progress\"", command("place=; echo", describeEnd()), end));
         return String.join("\n", lines);
     }

@@ -14,9 +14,14 @@ import java.util.function.Predicate;
 /// - `seats`: the members after the step
 record StepEndpoints(Url via, List<Seat> seats, Function<Seat, Url> endpointOf) {
 
-    /// Assumes that all members have the scheme and the port of `via`.
+    /// Assumes that all members have the scheme of `via`, and its port unless their label has one. A forwarded port
+    /// tells nothing about the others, so `via` stands for them.
     static Function<Seat, Url> like(Url via) {
-        return seat -> new Url(via.scheme(), seat.address().value(), via.port());
+        return seat -> Url.parse(via.scheme() + "://" + seat.address()).orElseGet(() -> {
+            var isForwarded =
+                    via.address().isLocal() && !seat.address().isLocal() && !Url.USUAL_PORTS.contains(via.port());
+            return isForwarded ? via : new Url(via.scheme(), seat.address().value(), via.port());
+        });
     }
 
     /// Keeps `preferred` unless it belongs to a member that cannot take the step's calls.
@@ -36,8 +41,15 @@ record StepEndpoints(Url via, List<Seat> seats, Function<Seat, Url> endpointOf) 
         return new StepEndpoints(isKept ? preferred : usable.getFirst(), after, endpointOf);
     }
 
-    /// Empty for a learner, which answers few calls, and none that needs a login.
+    /// Empty for a learner, which answers few calls, and none that needs a login. Also empty if it is
+    /// not known where that voter answers.
     Optional<Url> findVoter(Predicate<Seat> which) {
-        return seats.stream().filter(Seat::voter).filter(which).findFirst().map(endpointOf);
+        return seats.stream()
+                .filter(Seat::voter)
+                .filter(which)
+                .findFirst()
+                .map(endpointOf)
+                .filter(own ->
+                        seats.stream().map(endpointOf).filter(own::equals).count() == 1);
     }
 }

@@ -143,7 +143,7 @@ public final class ClusterIdGuard {
         return seen.answered().stream()
                 .filter(view -> !serving.contains(view.status().clusterId()))
                 .findFirst()
-                .flatMap(view -> adviseStopping(seen, view.endpoint().address(), view.status()));
+                .flatMap(view -> adviseStopping(seen, seen.nameOf(view), view.status()));
     }
 
     private static Optional<Refusal> adviseStopping(ClusterState seen, Address host, EndpointView.Status status) {

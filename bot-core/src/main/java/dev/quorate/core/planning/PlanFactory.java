@@ -82,7 +82,8 @@ public record PlanFactory(List<Runbook> runbooks) {
 
     /// Asks the runbook, and walks through its plan. Requests, advice and `check` all get their plans here.
     static Planned planAndWalk(Runbook runbook, Ask ask, ClusterState seen) {
-        return PlanWalk.refuseIfItWouldHalt(StatefulSetGuard.planOrRefuse(runbook, ask, seen), seen);
+        var planned = StatefulSetGuard.planOrRefuse(runbook, ask, seen);
+        return PlanWalk.refuseIfItWouldHalt(SharedHostGuard.refuseIfItNeedsSharedHost(planned, seen), seen);
     }
 
     static Optional<Distribution> findManagingDistro(Inventory cluster, ClusterState seen) {

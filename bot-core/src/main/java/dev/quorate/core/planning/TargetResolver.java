@@ -29,7 +29,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
 
     /// A question is about a host, so one that was seen stands for itself.
     public Optional<Target> resolveForQuestion(Optional<Target> typed) throws InterruptedException {
-        if (typed.isEmpty()) {
+        if (typed.isEmpty() || seen.facts(new Address(typed.get().word())).isPresent()) {
             return typed;
         }
         var host = resolveHost(typed.get());
@@ -78,8 +78,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
 
     /// The grammar has taken off the scheme, and a port that is one of etcd's usual ones.
     private Optional<Url> findEndpoint(Target typed) {
-        return findEndpoint(url -> url.brief().equalsIgnoreCase(typed.word())
-                        || (url.host() + ":" + url.port()).equalsIgnoreCase(typed.word()))
+        return findEndpoint(url -> url.isMeantBy(typed.word()))
                 .or(() -> findEndpoint(url -> url.host().equalsIgnoreCase(typed.word())));
     }
 
@@ -101,11 +100,15 @@ public record TargetResolver(HostNames names, ClusterState seen) {
         if (answer.isPresent()) {
             return isOwnHost ? byLog : health.member(answer.get().status().memberId());
         }
-        return byLog.or(() ->
-                        names.lastMemberAt(endpoint).flatMap(health::member).filter(member -> !health.healthy(member)))
-                .or(() -> findUnique(health.members().stream()
-                        .filter(member ->
-                                !health.healthy(member) && member.clientUrls().contains(endpoint))));
+        return byLog.or(() -> findView(endpoint)
+                .flatMap(view -> seen.findMemberBehind(view, health.members()))
+                .filter(member -> !health.healthy(member)));
+    }
+
+    private Optional<EndpointView> findView(Url endpoint) {
+        return seen.endpoints().stream()
+                .filter(view -> view.endpoint().equals(endpoint))
+                .findFirst();
     }
 
     private boolean isOnlyOnHost(Url endpoint) {
@@ -123,7 +126,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
 
     private Target resolveHost(Target typed) throws InterruptedException {
         return resolveAlias(new Address(typed.word()))
-                .or(() -> findEndpoint(typed).filter(this::isOnlyOnHost).map(Url::address))
+                .or(() -> findEndpoint(typed).map(seen::nameOf))
                 .filter(host -> !namesOtherMember(typed, host))
                 .map(host -> new Target(host.value()))
                 .orElse(typed);

@@ -133,7 +133,7 @@ record CertificatesQuestion() implements Question {
         var members = seen.lastMemberList();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
-            var host = view.endpoint().address();
+            var host = seen.nameOf(view);
             var isTls = view.endpoint().scheme().equals("https");
             if (isTls && isMissing(all, host, Kind.CLIENT_PORT)) {
                 words.add("I could not read the certificate of the client port on " + host + ".");
@@ -141,7 +141,7 @@ record CertificatesQuestion() implements Question {
             var peersUseTls = members.isEmpty()
                     ? isTls
                     : members.stream()
-                            .filter(one -> one.isAt(host))
+                            .filter(one -> one.isCalled(host))
                             .flatMap(one -> one.peerUrls().stream())
                             .anyMatch(url -> url.scheme().equals("https"));
             if (peersUseTls && isMissing(all, host, Kind.PEER_PORT)) {

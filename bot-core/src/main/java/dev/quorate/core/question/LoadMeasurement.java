@@ -14,9 +14,9 @@ record LoadMeasurement(List<Address> measured, List<Address> unmeasured) {
         var unmeasured = new ArrayList<Address>();
         for (var view : seen.answered()) {
             if (seen.exam().of(view.endpoint()).flatMap(Vitals::gained).isPresent()) {
-                measured.add(view.endpoint().address());
+                measured.add(seen.nameOf(view));
             } else {
-                unmeasured.add(view.endpoint().address());
+                unmeasured.add(seen.nameOf(view));
             }
         }
         return new LoadMeasurement(measured, unmeasured);

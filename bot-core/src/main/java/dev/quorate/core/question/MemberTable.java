@@ -62,12 +62,11 @@ record MemberTable(ClusterState seen) {
 
     private boolean wasBotLateFor(Member member) {
         return seen.endpoints().stream()
-                .anyMatch(view -> view.isSilent(EndpointView.Silence.BOT_LATE)
-                        && member.isAt(view.endpoint().address()));
+                .anyMatch(view -> view.isSilent(EndpointView.Silence.BOT_LATE) && seen.isEndpointOf(member, view));
     }
 
     private Entry toEntry(EndpointView view) {
-        var where = view.endpoint().brief();
+        var where = seen.describe(view);
         return switch (view) {
             case EndpointView.Answered answered -> {
                 var facts = versionAndSize(answered);
@@ -76,8 +75,7 @@ record MemberTable(ClusterState seen) {
                 yield new Entry("up", where, facts);
             }
             case EndpointView.Silent silent -> {
-                var facts = Stream.concat(
-                        Stream.of(silent.why()), describeUnit(view.endpoint().address()).stream());
+                var facts = Stream.concat(Stream.of(silent.why()), describeUnit(seen.nameOf(view)).stream());
                 yield new Entry(silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?", where, facts.toList());
             }
         };

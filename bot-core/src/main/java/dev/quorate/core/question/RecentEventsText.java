@@ -63,15 +63,15 @@ final class RecentEventsText {
     /// Without what has changed since the watch's last check, the list could contradict the diagnosis above it.
     private static List<Past.Event> findUnwatchedChanges(ClusterState seen) {
         var changed = seen.endpoints().stream()
-                .filter(view -> differsFromWatch(view, seen.exam().past()))
+                .filter(view -> differsFromWatch(view, seen))
                 .toList();
-        return ReachabilityText.describeChanges(changed).stream()
+        return ReachabilityText.describeChanges(changed, seen).stream()
                 .map(text -> new Past.Event(seen.at(), text))
                 .toList();
     }
 
-    private static boolean differsFromWatch(EndpointView view, Past past) {
-        var course = past.members().get(view.endpoint().address());
+    private static boolean differsFromWatch(EndpointView view, ClusterState seen) {
+        var course = seen.exam().past().members().get(seen.nameOf(view));
         return course != null
                 && !course.recent().isEmpty()
                 && course.recent().getLast().up() != (view instanceof EndpointView.Answered);

@@ -144,7 +144,7 @@ record SettingRisks(String flag, List<Address> hosts, ClusterState seen) {
                 .max(Comparator.comparingLong(view -> view.status().dbBytes()))
                 .filter(view ->
                         quota > 0 && MemberQuota.isNearlyFull(view.status().dbBytes(), quota))
-                .map(view -> "The database on " + view.endpoint().address() + " already has "
+                .map(view -> "The database on " + seen.nameOf(view) + " already has "
                         + Amounts.bytes(view.status().dbBytes())
                         + ", so etcd would refuse all writes. Choose a larger quota, or ask `space` what would"
                         + " shrink it.");

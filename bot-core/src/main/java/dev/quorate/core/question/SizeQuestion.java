@@ -52,7 +52,7 @@ record SizeQuestion() implements Question {
             var status = view.status();
             var inUse = status.dbInUseBytes() > 0 ? ", " + Amounts.bytes(status.dbInUseBytes()) + " in use" : "";
             var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota);
-            rows.add(Row.columns(view.endpoint().address() + "  " + Amounts.bytes(status.dbBytes()) + inUse
+            rows.add(Row.columns(seen.nameOf(view) + "  " + Amounts.bytes(status.dbBytes()) + inUse
                     + quota.map(bytes -> ", quota " + Amounts.bytes(bytes)).orElse("")));
         }
         rows.addAll(VersionQuestion.listSilentMembers(seen));

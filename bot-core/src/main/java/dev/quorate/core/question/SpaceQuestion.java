@@ -71,7 +71,7 @@ record SpaceQuestion() implements Question {
             return "etcd 2 has no database file";
         }
         if (!BlockedMember.endpoints(seen).isEmpty()) {
-            return BlockedMember.endpoints(seen).getFirst().host()
+            return seen.nameOf(BlockedMember.endpoints(seen).getFirst())
                     + " is being defragmented. Ask again when it answers";
         }
         return seen.exam().underWay().isPresent()

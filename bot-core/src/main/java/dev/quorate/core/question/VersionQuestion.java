@@ -46,8 +46,8 @@ record VersionQuestion() implements Question {
         var rows = new ArrayList<>(
                 List.of(Row.headline(seen.name() + " runs etcd " + String.join(" and ", versions) + ".")));
         seen.answered()
-                .forEach(view -> rows.add(Row.columns(
-                        view.endpoint().address() + "  " + view.status().version())));
+                .forEach(view -> rows.add(
+                        Row.columns(seen.nameOf(view) + "  " + view.status().version())));
         rows.addAll(listSilentMembers(seen));
         return Report.of(rows);
     }
@@ -55,7 +55,7 @@ record VersionQuestion() implements Question {
     static List<Row> listSilentMembers(ClusterState seen) {
         return seen.endpoints().stream()
                 .filter(EndpointView.Silent.class::isInstance)
-                .map(view -> Row.columns(view.endpoint().address() + "  no answer"))
+                .map(view -> Row.columns(seen.nameOf(view) + "  no answer"))
                 .toList();
     }
 }

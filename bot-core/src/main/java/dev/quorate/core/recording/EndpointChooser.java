@@ -70,7 +70,9 @@ public final class EndpointChooser {
     /// Derives endpoints from the plan: the cluster of an open run may have been removed from the configuration.
     private static List<Url> plannedEndpoints(Plan plan) {
         return plan.start().seats().stream()
-                .map(seat -> new Url(seat.peerUrl().scheme(), seat.address().value(), DEFAULT_CLIENT_PORT))
+                .map(seat -> Url.parse(seat.peerUrl().scheme() + "://" + seat.address())
+                        .orElseGet(() ->
+                                new Url(seat.peerUrl().scheme(), seat.address().value(), DEFAULT_CLIENT_PORT)))
                 .toList();
     }
 }

@@ -24,7 +24,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return lines(
                 "The members of " + ports.cluster() + " differ: the data on "
                         + String.join(" and ", source.differing()) + " does not match the data on "
-                        + source.member().endpoint().host() + ".",
+                        + source.member().endpoint().brief() + ".",
                 source.agreement().isMajority()
                         ? "My new snapshot has the data of the majority."
                         : "No majority agrees, so my new snapshot may have the wrong data.",

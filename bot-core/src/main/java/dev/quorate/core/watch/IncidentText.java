@@ -109,7 +109,7 @@ final class IncidentText {
                 .forEach(view -> access.findObstacle(view).ifPresent(why -> {
                     rows.add(Report.Row.text(
                             "New clients cannot connect to " + view.endpoint().brief() + ": " + why + "."));
-                    down.remove(view.endpoint().host());
+                    down.remove(poll.seen().nameOf(view).value());
                 }));
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {

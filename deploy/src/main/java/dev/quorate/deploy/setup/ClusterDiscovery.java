@@ -223,11 +223,10 @@ public final class ClusterDiscovery {
         var typed = tried.stream()
                 .filter(url -> url.scheme().equals(sampleUrl.scheme()))
                 .toList();
-        var members = switch (first.reading()) {
-            case EndpointView.Current(_, var listed, _) -> listed;
-            case EndpointView.NotCurrent(_, var listed) -> listed;
-        };
-        if (members.size() < 2) {
+        var members = first.listedMembers();
+        var arePublishedPorts = typed.size() == members.size()
+                && typed.stream().allMatch(url -> url.host().equals(sampleUrl.host()));
+        if (members.size() < 2 || arePublishedPorts) {
             return typed;
         }
         var unreached = members.stream()

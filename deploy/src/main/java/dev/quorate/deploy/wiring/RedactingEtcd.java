@@ -33,8 +33,8 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
 
     private EndpointView redact(EndpointView view) {
         return switch (view) {
-            case EndpointView.Silent(var url, var evidence, var kind, var why) ->
-                new EndpointView.Silent(url, evidence, kind, redaction.redactLine(why));
+            case EndpointView.Silent(var url, var evidence, var kind, var why, var last) ->
+                new EndpointView.Silent(url, evidence, kind, redaction.redactLine(why), last);
             case EndpointView.Answered(var url, var evidence, var status, var reading) ->
                 new EndpointView.Answered(url, evidence, status, redact(reading));
         };

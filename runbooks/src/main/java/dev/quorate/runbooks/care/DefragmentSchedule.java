@@ -82,7 +82,8 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         if (!blocked.isEmpty()) {
             return refusals.refuse(
                     RefusalCode.MEMBER_UNHEALTHY,
-                    blocked.getFirst().host() + " is being defragmented, and I defragment only one member at a time.",
+                    seen.nameOf(blocked.getFirst())
+                            + " is being defragmented, and I defragment only one member at a time.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
         if (seen.health() instanceof ClusterHealth.Clear health && !health.has(Capability.QUOTA)) {

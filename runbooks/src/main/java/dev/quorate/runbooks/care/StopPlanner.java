@@ -58,8 +58,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
             return refusals.hostUnknown(host);
         }
         var mayRun = seen.endpoints().stream()
-                .noneMatch(
-                        view -> view.endpoint().address().equals(host) && view.isSilent(EndpointView.Silence.REFUSED));
+                .noneMatch(view -> seen.nameOf(view).equals(host) && view.isSilent(EndpointView.Silence.REFUSED));
         return refuseUnseenQuorum(mayRun).orElseGet(() -> {
             var effect = new Remarks.Builder();
             describeEffect(effect);

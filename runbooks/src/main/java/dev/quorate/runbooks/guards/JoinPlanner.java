@@ -36,9 +36,23 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
 
     /// Returns why the cluster cannot take a new member at this address now.
     public Optional<Refusal> checkCluster() {
-        return refuseIfAlreadyMember()
+        return refuseSharedHost()
+                .or(this::refuseIfAlreadyMember)
                 .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
                 .or(this::checkClusterHealth);
+    }
+
+    /// A new member gets the ports of the others, and on such a host they are taken.
+    private Optional<Refusal> refuseSharedHost() {
+        var host = Url.parse("http://" + address).map(Url::address).orElse(address);
+        if (!now.seen().sharedHosts().contains(host)) {
+            return Optional.empty();
+        }
+        return Optional.of(refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
+                "Several members run on " + host + ", and I cannot choose the ports of another one.",
+                "Add it with `etcdctl member add NAME --learner --peer-urls=URL`, and start it. Once it is in my"
+                        + " `endpoints`, I can promote it."));
     }
 
     private Optional<Refusal> refuseIfAlreadyMember() {

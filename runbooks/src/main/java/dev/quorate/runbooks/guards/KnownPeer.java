@@ -2,7 +2,6 @@ package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
@@ -15,12 +14,16 @@ record KnownPeer(String name, Address host, String peerUrl, List<Url> clients) {
     static KnownPeer of(Member member) {
         var name = Address.isValid(member.name()) ? member.name() : member.id().hex();
         var url = member.peerUrls().getFirst();
-        return new KnownPeer(name, url.address(), url.toString(), member.clientUrls());
+        return new KnownPeer(
+                name,
+                member.label().orElse(url.address()),
+                url.toString(),
+                member.label().isPresent() ? List.of() : member.clientUrls());
     }
 
-    private static KnownPeer at(Address host) {
+    private static KnownPeer at(Address name, Address host) {
         var inUrl = host.value().contains(":") ? "[" + host + "]" : host.value();
-        return new KnownPeer(host.value(), host, "$PEER_SCHEME://" + inUrl + ":$PEER_PORT", List.of());
+        return new KnownPeer(name.value(), name, "$PEER_SCHEME://" + inUrl + ":$PEER_PORT", List.of());
     }
 
     boolean isNamed(String word) {
@@ -33,8 +36,7 @@ record KnownPeer(String name, Address host, String peerUrl, List<Url> clients) {
     static List<KnownPeer> listPeers(ClusterState seen, List<Member> voters) {
         return voters.isEmpty()
                 ? seen.endpoints().stream()
-                        .map(EndpointView::endpoint)
-                        .map(url -> at(url.address()))
+                        .map(view -> at(seen.nameOf(view), view.endpoint().address()))
                         .distinct()
                         .toList()
                 : voters.stream().map(KnownPeer::of).toList();

@@ -68,14 +68,15 @@ public final class ManualProcedure {
 
     public Refusal replaceMember(PlanContext now, Member failed) {
         var url = failed.peerUrls().getFirst();
-        addRevisionCheck(now, url.address());
+        var place = failed.label().orElse(url.address());
+        addRevisionCheck(now, place);
         addMemberRemoval(now, failed);
-        return joinCluster(now, url, failed.name());
+        return joinCluster(now, place, url, failed.name());
     }
 
     public Refusal addMember(PlanContext now, Address host, String name) {
         addRevisionCheck(now, host);
-        return joinCluster(now, now.peerUrlAt(host), name);
+        return joinCluster(now, host, now.peerUrlAt(host), name);
     }
 
     private void addRevisionCheck(PlanContext now, Address host) {
@@ -97,15 +98,14 @@ public final class ManualProcedure {
                 new Cure.ByHand(verdict));
     }
 
-    private Refusal joinCluster(PlanContext now, Url url, String name) {
+    private Refusal joinCluster(PlanContext now, Address host, Url url, String name) {
         var own = Address.isValid(name) ? name : url.host();
         var others = now.health().members().stream()
-                .filter(member -> !member.isAt(url.address()))
+                .filter(member -> !member.isCalled(host))
                 .map(member -> new BootstrapSettings.Peer(member.id().hex(), member.peerUrls()))
                 .toList();
         var settings = new BootstrapSettings(others, own, List.of(url)).settings();
         settings.put("ETCD_NAME", own);
-        var host = url.address();
         addMoveAside(host);
         steps.add(etcdctlBlock(
                 now,
@@ -123,7 +123,7 @@ public final class ManualProcedure {
                         showSettings("On " + host + ", remove any discovery settings, and set these", settings),
                         block("Then start etcd there:", List.of(UP)));
         });
-        addBotCommand("promote member " + url.host());
+        addBotCommand("promote member " + host);
         return toRefusal(RaftLogReplay.warningFor(host, seen).orElse(""));
     }
 

@@ -16,10 +16,12 @@ final class ManualSteps {
 
     private final Optional<Launch> launch;
     private final boolean tls;
+    private final boolean sharesHosts;
     private final List<Function<Launch.Kind, List<Cure>>> steps = new ArrayList<>();
 
     ManualSteps(ClusterState seen) {
         launch = Launch.sharedIn(seen);
+        sharesHosts = !seen.sharedHosts().isEmpty();
         tls = seen.endpoints().stream()
                 .anyMatch(view -> view.endpoint().scheme().equals("https"));
     }
@@ -46,8 +48,14 @@ final class ManualSteps {
     }
 
     String describeInstallation() {
-        return launch.map(known -> "The members' command lines show that etcd runs " + describe(known.kind())
-                        + ", so the steps are for that.")
+        return launch.map(known -> switch (known.kind()) {
+                    case KUBEADM ->
+                        "The members' command lines show that etcd runs " + describe(known.kind())
+                                + ", so the steps are for that.";
+                    case UNIT ->
+                        "I assume that etcd runs " + describe(known.kind())
+                                + ". If it runs in a container or from a shell, stop and start it your own way.";
+                })
                 .orElse("I cannot tell how etcd is installed. Where a step has the variants a and b, follow only one."
                         + " A host with kubeadm has etcd.yaml in /etc/kubernetes/manifests or /etc/kubernetes.");
     }
@@ -103,10 +111,14 @@ final class ManualSteps {
             case UNIT -> "etcd";
         };
         return new Cure.ByHand(
-                "On each host named below, open a root shell and keep it. This block defines what the later steps"
+                (sharesHosts
+                                ? "Members share a host, so open a root shell for each member named below, and keep it."
+                                : "On each host named below, open a root shell and keep it.")
+                        + " This block defines what the later steps"
                         + " use, and lists the units that depend on " + stopped + ". Those after RequiredBy keep"
                         + " running. Those after BoundBy stop with " + stopped + ", so start them again once it runs."
-                        + " Correct " + Amounts.list(values) + " for that host, and paste the block:",
+                        + " Correct " + Amounts.list(values) + " for that " + (sharesHosts ? "member" : "host")
+                        + ", and paste the block:",
                 lines);
     }
 

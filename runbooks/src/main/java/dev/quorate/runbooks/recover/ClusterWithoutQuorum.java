@@ -138,7 +138,7 @@ public final class ClusterWithoutQuorum {
 
     private List<String> describeRetiredHosts() {
         return seen.endpoints().stream()
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .filter(this::hasLeftCluster)
                 .map(address -> address + " has left the cluster: its data was moved aside, and etcd is disabled there."
                         + " I do not change that host. Remove it from `endpoints` in my configuration.")
@@ -395,8 +395,7 @@ public final class ClusterWithoutQuorum {
         var id = seen.wal(address).map(HostView.WalIdentity::member);
 
         var serves = seen.answered().stream()
-                .anyMatch(view ->
-                        view.endpoint().address().equals(address) && view.reading() instanceof EndpointView.Current);
+                .anyMatch(view -> seen.nameOf(view).equals(address) && view.reading() instanceof EndpointView.Current);
         return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), seatKey(address), address.value(), true, serves);
     }
 

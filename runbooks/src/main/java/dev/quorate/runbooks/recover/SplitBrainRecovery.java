@@ -74,7 +74,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
 
     private Optional<Refusal> refuseUnstoppable(SplitBrain.Side one, RefusalFactory refusals) {
         return one.answers().stream()
-                .filter(view -> findSurvivor(view.endpoint().address())
+                .filter(view -> findSurvivor(seen().nameOf(view))
                         .filter(found -> found.log()
                                 .equals(new HostView.WalIdentity(
                                         view.status().memberId(), view.status().clusterId())))
@@ -197,7 +197,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
 
     private Optional<EndpointView.Status> findStatus(Launcher place) {
         return seen().answered().stream()
-                .filter(view -> view.endpoint().address().equals(place.address()))
+                .filter(view -> seen().nameOf(view).equals(place.address()))
                 .map(EndpointView.Answered::status)
                 .findFirst();
     }

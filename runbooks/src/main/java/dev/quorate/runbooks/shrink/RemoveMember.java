@@ -164,7 +164,7 @@ public final class RemoveMember extends BuiltInRunbook {
                 && now.health().members().stream()
                         .filter(now.health()::healthy)
                         .flatMap(other -> now.seen().answeringAs(other.id()).stream())
-                        .anyMatch(view -> view.endpoint().address().equals(member.address()));
+                        .anyMatch(view -> now.seen().nameOf(view).equals(member.address()));
     }
 
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.
@@ -201,7 +201,7 @@ public final class RemoveMember extends BuiltInRunbook {
                 || now.seen().endpoints().stream()
                         .filter(EndpointView.Silent.class::isInstance)
                         .anyMatch(view -> now.health().members().stream()
-                                .noneMatch(other -> other.isAt(view.endpoint().address())));
+                                .noneMatch(other -> now.seen().isEndpointOf(other, view)));
     }
 
     private static Plan plan(PlanContext now, Member member, Optional<EtcdHost> place) {
@@ -264,7 +264,8 @@ public final class RemoveMember extends BuiltInRunbook {
         } else if (!onHost && !sharesItsHost(now, member)) {
             remarks.add("I cannot work on " + member.where()
                     + ", so I could not check whether it has writes that the other members lack."
-                    + " Do not delete its data, and never start etcd on that host again.");
+                    + " Do not delete its data, and never start "
+                    + (member.label().isPresent() ? "that member" : "etcd on that host") + " again.");
         }
         if (member.voter()) {
             now.forecast(steps).warning().ifPresent(remarks::add);

@@ -18,8 +18,8 @@ public record ObservedVersions(SortedMap<String, Version> seen) {
     public static ObservedVersions ofMembers(ClusterState seen) {
         var versions = new TreeMap<String, Version>();
         seen.answered()
-                .forEach(view -> versions.put(
-                        view.endpoint().address().value(), view.status().version()));
+                .forEach(view ->
+                        versions.put(seen.nameOf(view).value(), view.status().version()));
         return new ObservedVersions(versions);
     }
 

@@ -200,10 +200,11 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     private Step v3SnapshotStep() {
         var from = snapshotSource();
+        var name = seen.nameOf(from).value();
         return new Step(
-                "Save and verify a snapshot from " + from.host(),
+                "Save and verify a snapshot from " + name,
                 Risk.READ_ONLY,
-                from.host(),
+                name,
                 new Check.Anything(),
                 new Action.SaveSnapshot(from, ask.cluster() + "-" + FileTimestamp.of(seen) + ".db"),
                 new ClusterCheck.SnapshotSince(seen.at()),

@@ -39,7 +39,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
     }
 
     private static MemberRow of(ClusterState seen, EndpointView view) {
-        var where = view.endpoint().brief();
+        var where = seen.describe(view);
         return switch (view) {
             case EndpointView.Answered answer ->
                 new MemberRow(

@@ -128,8 +128,7 @@ public final class AbsentHostCures {
 
     /// Whether etcd answers there.
     public static boolean isAnswering(Address host, ClusterState seen) {
-        return seen.answered().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host));
+        return seen.answered().stream().anyMatch(view -> seen.nameOf(view).equals(host));
     }
 
     /// Whether neither SSH nor etcd answers there.

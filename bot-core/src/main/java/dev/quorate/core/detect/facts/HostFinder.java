@@ -3,12 +3,10 @@ package dev.quorate.core.detect.facts;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +33,7 @@ public final class HostFinder {
         var word = target.word();
         var id = MemberId.parse(word.replaceFirst("^0x", ""));
         var listed = listedMembers(seen)
-                .filter(member -> member.isAt(new Address(word))
+                .filter(member -> member.isCalled(new Address(word))
                         || member.name().equalsIgnoreCase(word)
                         || id.equals(Optional.of(member.id())))
                 .map(member -> new Address(member.where()));
@@ -44,9 +42,8 @@ public final class HostFinder {
                 .map(HostView::address);
         var byAddress = knownHosts(seen).filter(host -> host.value().equalsIgnoreCase(word));
         var byEndpoint = seen.endpoints().stream()
-                .map(EndpointView::endpoint)
-                .filter(url -> url.brief().equalsIgnoreCase(word))
-                .map(Url::address);
+                .filter(view -> view.endpoint().isMeantBy(word))
+                .map(seen::nameOf);
         return Stream.of(byAddress, byEndpoint, listed, onHosts).flatMap(hosts -> hosts);
     }
 
@@ -63,7 +60,7 @@ public final class HostFinder {
     public static Stream<Address> knownHosts(ClusterState seen) {
         return Stream.concat(
                 seen.hosts().stream().map(HostView::address),
-                seen.endpoints().stream().map(view -> view.endpoint().address()));
+                seen.endpoints().stream().map(seen::nameOf));
     }
 
     /// Without a quorum, these are the lists of all members that answer.
@@ -71,9 +68,6 @@ public final class HostFinder {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             return clear.members().stream();
         }
-        return seen.answered().stream().flatMap(view -> switch (view.reading()) {
-            case EndpointView.Current current -> current.members().stream();
-            case EndpointView.NotCurrent stale -> stale.members().stream();
-        });
+        return seen.answered().stream().flatMap(view -> seen.addLabels(view.listedMembers()).stream());
     }
 }

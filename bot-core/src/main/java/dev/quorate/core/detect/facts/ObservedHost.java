@@ -151,7 +151,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
     public Optional<Member> member() {
         return quorum().stream()
                 .flatMap(clear -> clear.members().stream())
-                .filter(member -> member.isAt(address()))
+                .filter(member -> member.isCalled(address()))
                 .findFirst();
     }
 

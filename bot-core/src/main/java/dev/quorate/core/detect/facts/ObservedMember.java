@@ -49,8 +49,10 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
         return Amounts.list(members.stream().map(ObservedMember::host).toList());
     }
 
+    /// Its host, or the label of a member that shares one. No facts of a host are found under a label, because they
+    /// are those of one unit.
     public Address host() {
-        return view.endpoint().address();
+        return seen.nameOf(view);
     }
 
     public List<ObservedMember> others() {
@@ -114,10 +116,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     public Optional<MemberId> id() {
         return status().map(EndpointView.Status::memberId)
-                .or(() -> memberList().stream()
-                        .filter(member -> member.isAt(host()))
-                        .map(Member::id)
-                        .findFirst());
+                .or(() -> seen.findMemberBehind(view, memberList()).map(Member::id));
     }
 
     /// Without a quorum, the last list that is known.

@@ -172,8 +172,7 @@ public final class SplitClusterDetector implements Detector {
     }
 
     private static boolean isInPods(List<EndpointView.Answered> side, ClusterState seen) {
-        return side.stream()
-                .anyMatch(view -> seen.pod(view.endpoint().address()).isPresent());
+        return side.stream().anyMatch(view -> seen.pod(seen.nameOf(view)).isPresent());
     }
 
     /// A stop would show nothing of a pod's data. Only a recovery reads the volumes.
@@ -243,7 +242,7 @@ public final class SplitClusterDetector implements Detector {
 
     private static List<Cure> adviseStop(List<EndpointView.Answered> side, ClusterState seen) {
         var stops = side.stream()
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .distinct()
                 .map(host -> new StopAdvice(host, seen).cure("Stop etcd on " + host + ", and do not delete anything."));
         var compare = new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS);
@@ -251,6 +250,6 @@ public final class SplitClusterDetector implements Detector {
     }
 
     private static String listHosts(List<EndpointView.Answered> side) {
-        return side.stream().map(view -> view.endpoint().host()).collect(Collectors.joining(" and "));
+        return side.stream().map(view -> view.endpoint().brief()).collect(Collectors.joining(" and "));
     }
 }

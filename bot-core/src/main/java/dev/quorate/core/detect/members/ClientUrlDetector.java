@@ -209,7 +209,7 @@ public final class ClientUrlDetector implements Detector {
         private boolean isAllOnBotsMachine() {
             return dialedUrl().address().isLocal()
                     && otherMembers()
-                            .allMatch(other -> other.hasPeerUrlAt(member.address())
+                            .allMatch(other -> other.hasPeerUrlAt(member.host())
                                     || other.peerUrls().stream()
                                             .allMatch(url -> url.address().isLocal()));
         }
@@ -249,7 +249,7 @@ public final class ClientUrlDetector implements Detector {
             return observed.settings()
                     .set(
                             AdvisedSetting.ADVERTISE_CLIENT_URLS,
-                            new Url(example.scheme(), member.where(), example.port()))
+                            new Url(example.scheme(), member.host().value(), example.port()))
                     .withSuffix(", or use another URL that clients can reach")
                     .toCure(member.address());
         }

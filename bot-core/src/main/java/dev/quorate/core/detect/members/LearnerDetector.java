@@ -61,7 +61,7 @@ public final class LearnerDetector implements Detector {
 
     private static Finding toFinding(Member learner, ClusterHealth.Clear clear, ClusterState seen) {
         var url = learner.peerUrls().getFirst();
-        var at = url.address();
+        var at = learner.label().orElse(url.address());
         var remove = BotCommand.remove(learner.id());
         if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             var state = learner.started() ? " is down." : " was added and has never started.";

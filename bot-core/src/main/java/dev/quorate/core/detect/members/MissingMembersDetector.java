@@ -43,7 +43,7 @@ public final class MissingMembersDetector implements Detector {
         }
         var voters = clear.voters();
         var outside = seen.endpoints().stream()
-                .map(view -> view.endpoint().address())
+                .map(seen::nameOf)
                 .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
                 .toList();
         if (2 * voters.size() < seen.endpoints().size()) {

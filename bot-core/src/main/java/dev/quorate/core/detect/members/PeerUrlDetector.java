@@ -144,7 +144,7 @@ public final class PeerUrlDetector implements Detector {
     private static boolean peersUseClientNetwork(ClusterHealth.Clear clear, ClusterState seen) {
         return clear.healthyVoters().stream()
                 .allMatch(voter -> seen.answeringAs(voter.id())
-                        .map(view -> view.endpoint().address())
+                        .map(seen::nameOf)
                         .equals(Optional.of(voter.peerUrls().getFirst().address())));
     }
 }

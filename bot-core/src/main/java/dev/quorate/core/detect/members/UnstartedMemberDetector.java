@@ -149,7 +149,9 @@ public final class UnstartedMemberDetector implements Detector {
     private static Finding toFinding(Code code, Member member, ClusterState seen) {
         var url = member.peerUrls().getFirst();
         var hint = peerUrlUsesClientPort(member, seen) ? " Its peer URL has the client port, " + url.port() + "." : "";
-        return code.on(url.address(), "A member was added at " + member.where() + " and has never started." + hint)
+        return code.on(
+                        member.label().orElse(url.address()),
+                        "A member was added at " + member.where() + " and has never started." + hint)
                 .shownBy(Clue.read(seen.at(), "The member list has " + member.id() + " at " + url + " as unstarted."))
                 .shownBy(findJoin(member, seen).map(JoinAdvice::evidence).orElse(List.of()));
     }

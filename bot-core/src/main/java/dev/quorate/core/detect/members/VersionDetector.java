@@ -55,7 +55,7 @@ public final class VersionDetector implements Detector {
         var running = new TreeMap<Version, List<Address>>();
         seen.answered()
                 .forEach(view -> running.computeIfAbsent(view.status().version(), _ -> new ArrayList<>())
-                        .add(view.endpoint().address()));
+                        .add(seen.nameOf(view)));
         var found = new ArrayList<Finding>();
         for (var effect : VersionEffect.values()) {
             if (effect.moment() == VersionEffect.Moment.ANY_TIME) {

@@ -141,12 +141,17 @@ public final class RebootGate {
                 .toList();
     }
 
-    /// The member list may have another address of the machine, or an old one.
+    /// The member list may have another address of the machine, or an old one. A label stands for its whole host.
     private boolean isOnMachine(Member member) {
         var answersAt =
                 seen.answeringAs(member.id()).map(view -> view.endpoint().address());
         if (NodeRebootCheck.listPods(host, seen).stream()
                 .anyMatch(pod -> member.isAt(pod.host().address()))) {
+            return true;
+        }
+        if (health.members().stream()
+                .anyMatch(other ->
+                        other.label().equals(Optional.of(host)) && other.host().equals(member.host()))) {
             return true;
         }
         var holdsLog = Whereabouts.of(seen, health.id(), member).map(Whereabouts::host);

@@ -133,10 +133,9 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
         var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : List.<Member>of();
         return seen.endpoints().stream()
                 .filter(view -> view instanceof EndpointView.Answered
-                        || voters.contains(view.endpoint().address())
-                        || members.stream()
-                                .anyMatch(member -> member.isAt(view.endpoint().address())))
-                .map(view -> view.endpoint().address())
+                        || voters.contains(seen.nameOf(view))
+                        || members.stream().anyMatch(member -> seen.isEndpointOf(member, view)))
+                .map(seen::nameOf)
                 .filter(host -> !host.equals(start.host())
                         && start.kind() != StartRequest.Kind.ALONE
                         && !start.givenUp().contains(host));
@@ -144,7 +143,7 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
 
     private Optional<Version> runningVersion(Address host) {
         return seen.answered().stream()
-                .filter(view -> view.endpoint().address().equals(host))
+                .filter(view -> seen.nameOf(view).equals(host))
                 .map(view -> view.status().version())
                 .findFirst();
     }

@@ -28,12 +28,16 @@ public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements 
         return withEndpoint(endpoint, etcd.observe(names.urlToDial(endpoint), deadline));
     }
 
-    private static EndpointView withEndpoint(Url endpoint, EndpointView dialed) {
+    private EndpointView withEndpoint(Url endpoint, EndpointView dialed) {
         return switch (dialed) {
-            case EndpointView.Answered view ->
-                new EndpointView.Answered(endpoint, view.evidence(), view.status(), view.reading());
+            case EndpointView.Answered view -> {
+                var answer = new EndpointView.Answered(endpoint, view.evidence(), view.status(), view.reading());
+                names.rememberMember(answer);
+                yield answer;
+            }
             case EndpointView.Silent view ->
-                new EndpointView.Silent(endpoint, view.evidence(), view.kind(), view.why());
+                new EndpointView.Silent(
+                        endpoint, view.evidence(), view.kind(), view.why(), names.lastMemberAt(endpoint));
         };
     }
 

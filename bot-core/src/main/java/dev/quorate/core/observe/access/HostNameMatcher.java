@@ -2,7 +2,6 @@ package dev.quorate.core.observe.access;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -197,10 +196,7 @@ public record HostNameMatcher(
     /// Also the stale lists of members without a quorum.
     Stream<Member> listedMembers() {
         return seen.answered().stream()
-                .flatMap(view -> switch (view.reading()) {
-                    case EndpointView.Current current -> current.members().stream();
-                    case EndpointView.NotCurrent stale -> stale.members().stream();
-                })
+                .flatMap(view -> view.listedMembers().stream())
                 .filter(member -> !member.peerUrls().isEmpty());
     }
 

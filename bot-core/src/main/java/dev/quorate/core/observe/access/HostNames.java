@@ -2,8 +2,9 @@ package dev.quorate.core.observe.access;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.port.DnsResolver;
@@ -33,7 +34,7 @@ public final class HostNames {
     private final Map<Thread, Fingerprint> pinnedPlans = new ConcurrentHashMap<>();
 
     /// Who last answered at each configured endpoint.
-    private final Map<Url, MemberId> lastMemberByUrl = new ConcurrentHashMap<>();
+    private final Map<Url, Member> lastMemberByUrl = new ConcurrentHashMap<>();
 
     private volatile NameTable table;
     private final AtomicReference<MemberNames> memberNames = new AtomicReference<>(MemberNames.NONE);
@@ -74,8 +75,14 @@ public final class HostNames {
     }
 
     /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
-    public Optional<MemberId> lastMemberAt(Url endpoint) {
+    Optional<Member> lastMemberAt(Url endpoint) {
         return Optional.ofNullable(lastMemberByUrl.get(urlToDial(endpoint)));
+    }
+
+    void rememberMember(EndpointView.Answered view) {
+        view.listedMembers().stream()
+                .filter(member -> member.id().equals(view.status().memberId()))
+                .forEach(member -> lastMemberByUrl.put(urlToDial(view.endpoint()), member));
     }
 
     /// Returns the members' own names as they were last seen, so that an outage does not lose them.
@@ -103,9 +110,6 @@ public final class HostNames {
         if (resolver.isEmpty() || !old.inventory().equals(asked)) {
             return !old.inventory().equals(asked);
         }
-        seen.answered()
-                .forEach(view -> lastMemberByUrl.put(
-                        urlToDial(view.endpoint()), view.status().memberId()));
         var plan = Optional.ofNullable(pinnedPlans.get(Thread.currentThread()))
                 .or(() -> pinnedPlans.values().stream().findAny());
         var nameMatcher = new HostNameMatcher(configured, old.names(), seen, plan, DnsAnswers.NONE);

@@ -143,7 +143,7 @@ public final class ClusterHistory {
         byEndpoint.keySet().retainAll(asked);
         var changed = new ArrayList<EndpointView>();
         for (var view : seen.endpoints()) {
-            var host = view.endpoint().address();
+            var host = seen.nameOf(view);
             var series = byEndpoint.computeIfAbsent(
                     toDialedUrl.apply(view.endpoint()), endpoint -> newSeries(endpoint, host));
             series.host = host;
@@ -156,7 +156,7 @@ public final class ClusterHistory {
             }
             addPoint(series, point);
         }
-        ReachabilityText.describeChanges(changed)
+        ReachabilityText.describeChanges(changed, seen)
                 .forEach(text -> addEvent(seen.at().truncatedTo(ChronoUnit.SECONDS), text));
         restoredSeries.clear();
         if (seen.health() instanceof ClusterHealth.Clear clear) {

@@ -256,8 +256,8 @@ public final class EndpointPoller {
         return seen.endpoints().stream()
                 .filter(view -> flagged.contains(view.endpoint())
                         || (servesOnlyMetrics(view, seen)
-                                && (before.contains(view.endpoint().host()) || hasFinishedDefrag(view, seen))))
-                .map(view -> view.endpoint().host())
+                                && (before.contains(seen.nameOf(view).value()) || hasFinishedDefrag(view, seen))))
+                .map(view -> seen.nameOf(view).value())
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -49,7 +49,7 @@ public record ExpectedDisruption(
         var latest = Optional.<String>empty();
         for (var index = 0; index < begun.size(); index++) {
             var effects = begun.get(index).effects();
-            var host = findAffectedHost(effects);
+            var host = findAffectedHost(begun.get(index));
             var isBack = index + 1 < run.mark().step() && (effects.mayStartEtcd() || blocksMember(effects));
             host.ifPresent(isBack ? down::remove : down::add);
             latest = host.isPresent() ? host : latest;
@@ -59,15 +59,16 @@ public record ExpectedDisruption(
     }
 
     /// Returns the host whose member the action stops, starts, adds or blocks.
-    private static Optional<String> findAffectedHost(Effects effects) {
+    private static Optional<String> findAffectedHost(Step step) {
+        var effects = step.effects();
         if (effects.quorum() instanceof Change.AddLearner(var peer)) {
             return Optional.of(peer.host());
         }
         if (effects.quorum() instanceof Change.AddVoter(var peer)) {
             return Optional.of(peer.host());
         }
-        if (blocksMember(effects) && effects.via() instanceof Effects.Via.Endpoint(var url)) {
-            return Optional.of(url.host());
+        if (blocksMember(effects) && effects.via() instanceof Effects.Via.Endpoint) {
+            return Optional.of(step.target());
         }
         return effects.host().filter(_ -> !effects.touchesOnlyFiles()).map(Address::value);
     }

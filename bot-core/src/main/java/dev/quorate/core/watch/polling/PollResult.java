@@ -67,7 +67,7 @@ public record PollResult(
     public List<String> silentHosts(EndpointView.Silence kind) {
         return seen.endpoints().stream()
                 .filter(view -> view.isSilent(kind))
-                .map(view -> view.endpoint().host())
+                .map(view -> seen.nameOf(view).value())
                 .toList();
     }
 
@@ -90,7 +90,7 @@ public record PollResult(
         } else {
             seen.endpoints().stream()
                     .filter(EndpointView.Silent.class::isInstance)
-                    .forEach(view -> down.add(view.endpoint().host()));
+                    .forEach(view -> down.add(seen.nameOf(view).value()));
         }
         return down;
     }

@@ -1,0 +1,187 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Says which member is behind an endpoint, and what both are called. Usually the host answers both questions. On a
+/// laptop the members share a host, and behind the published ports of containers the endpoints do.
+///
+/// It must not ask for the cluster's health, which depends on it.
+record MemberLocator(List<EndpointView> views, List<Member> members) {
+    private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "::1");
+
+    /// Uses the list of a member that answers, and without one the members that have answered before.
+    static MemberLocator of(ClusterState seen) {
+        var current = seen.answered().stream().map(EndpointView.Answered::currentMembers);
+        var stale = seen.answered().stream().map(EndpointView.Answered::listedMembers);
+        var members = Stream.concat(current, stale)
+                .filter(list -> !list.isEmpty())
+                .findFirst()
+                .orElseGet(() -> seen.endpoints().stream()
+                        .flatMap(view -> findRemembered(view).stream())
+                        .distinct()
+                        .toList());
+        return new MemberLocator(seen.endpoints(), members);
+    }
+
+    /// Returns empty if several members fit.
+    Optional<Member> findMember(EndpointView view) {
+        if (view instanceof EndpointView.Answered answered) {
+            return findOnly(
+                    members, member -> member.id().equals(answered.status().memberId()));
+        }
+        var url = view.endpoint();
+        var absent = members.stream().filter(member -> !isAnswering(member)).toList();
+        var remembered = findRemembered(view)
+                .flatMap(last -> findOnly(absent, member -> member.id().equals(last.id())));
+        var known = remembered.or(() -> findByClientUrl(url, absent));
+        if (!isShared(url, views)) {
+            return known.or(() -> findOnly(members, member -> member.isAt(url.address())));
+        }
+        var isOnlySilent =
+                views.stream().allMatch(other -> other.equals(view) || other instanceof EndpointView.Answered);
+        return known.or(() -> findOnly(members, member -> member.hasPeerUrlAt(url.address())))
+                .or(() -> isOnlySilent ? findOnly(absent, member -> mayBeAt(url, member)) : Optional.empty());
+    }
+
+    /// Returns the silent endpoints that belong to the absent members, if it is only unknown which to which.
+    List<EndpointView> listUnpaired() {
+        if (!isAnyShared(views)) {
+            return List.of();
+        }
+        var paired = views.stream().flatMap(view -> findMember(view).stream()).toList();
+        var absent = members.stream().filter(member -> member.started() && !paired.contains(member));
+        var unpaired = views.stream()
+                .filter(view ->
+                        view instanceof EndpointView.Silent && findMember(view).isEmpty())
+                .toList();
+        return absent.count() == unpaired.size() ? unpaired : List.of();
+    }
+
+    /// A member that advertises another port of this host is not behind this one, unless all advertise that port.
+    private boolean mayBeAt(Url url, Member absent) {
+        var isOnOtherPort = absent.clientUrls().stream()
+                .filter(own -> isSameHost(own.host(), url.host()))
+                .anyMatch(own -> findByClientUrl(own, members).isPresent());
+        return absent.started() && !isOnOtherPort;
+    }
+
+    private static Optional<Member> findByClientUrl(Url url, List<Member> candidates) {
+        return findOnly(
+                candidates,
+                member -> member.clientUrls().stream()
+                        .anyMatch(own -> own.port() == url.port() && isSameHost(own.host(), url.host())));
+    }
+
+    /// Returns the name of its member. If that is unknown, the endpoint stands for it.
+    Address nameOf(EndpointView view) {
+        var url = view.endpoint();
+        var member = findMember(view).map(this::addLabel);
+        if (isShared(url, views)) {
+            return member.map(Member::address).orElseGet(() -> withPort(url));
+        }
+        return member.flatMap(Member::label).orElse(url.address());
+    }
+
+    /// Returns the member with a label, if its host does not tell it from the others.
+    Member addLabel(Member member) {
+        if (!sharesHost(member)) {
+            return member;
+        }
+        var endpoint = views.stream()
+                .filter(view -> findMember(view).map(Member::id).equals(Optional.of(member.id())))
+                .map(EndpointView::endpoint);
+        var advertised = member.clientUrls().stream()
+                .filter(url -> findByClientUrl(url, members).isPresent());
+        var isNameUsable = Address.isValid(member.name())
+                && findOnly(members, other -> other.name().equalsIgnoreCase(member.name()))
+                        .isPresent();
+        return member.withLabel(Stream.concat(endpoint, advertised)
+                .findFirst()
+                .filter(this::canBeTyped)
+                .map(MemberLocator::withPort)
+                .orElseGet(() ->
+                        new Address(isNameUsable ? member.name() : member.id().hex())));
+    }
+
+    /// Ports such as 2379 and 2380 are the same word in a command.
+    private boolean canBeTyped(Url url) {
+        return !url.isMeantBy(url.host())
+                || views.stream()
+                        .map(EndpointView::endpoint)
+                        .noneMatch(other -> other.port() != url.port() && other.isMeantBy(url.host()));
+    }
+
+    /// A host counts under the name that its members have for it, and under that of their endpoints.
+    List<Address> listSharedHosts() {
+        var listed = members.stream().filter(this::sharesHost).map(Member::host);
+        var dialed = views.stream()
+                .filter(view -> views.stream()
+                        .anyMatch(other -> isSameHost(
+                                        view.endpoint().host(), other.endpoint().host())
+                                && !nameOf(view).equals(nameOf(other))))
+                .map(view -> view.endpoint().address());
+        return Stream.concat(listed, dialed).distinct().toList();
+    }
+
+    /// On a host with one endpoint, a second entry is a leftover or a typo, and no neighbor.
+    private boolean sharesHost(Member member) {
+        var onHost = members.stream()
+                .filter(other -> isSameHost(other.host().value(), member.host().value()))
+                .toList();
+        if (onHost.size() < 2) {
+            return false;
+        }
+        var ports = onHost.stream()
+                .flatMap(one -> one.clientUrls().stream().limit(1))
+                .map(Url::port);
+        return isAnyShared(views)
+                || (member.host().isLocal() && ports.distinct().count() > 1);
+    }
+
+    static boolean isAnyShared(List<EndpointView> views) {
+        return views.stream().anyMatch(view -> isShared(view.endpoint(), views));
+    }
+
+    /// Whether another endpoint has another port of its host.
+    static boolean isShared(Url url, List<EndpointView> views) {
+        for (var other : views) {
+            if (other.endpoint().port() != url.port()
+                    && isSameHost(other.endpoint().host(), url.host())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isAnswering(Member member) {
+        return views.stream()
+                .anyMatch(view -> view instanceof EndpointView.Answered answered
+                        && answered.status().memberId().equals(member.id()));
+    }
+
+    private static Optional<Member> findRemembered(EndpointView view) {
+        return view instanceof EndpointView.Silent silent ? silent.lastMember() : Optional.empty();
+    }
+
+    private static boolean isSameHost(String host, String other) {
+        return host.equalsIgnoreCase(other) || (isLoopbackName(host) && isLoopbackName(other));
+    }
+
+    private static boolean isLoopbackName(String host) {
+        return LOOPBACK_NAMES.contains(host.toLowerCase(Locale.ROOT));
+    }
+
+    private static Address withPort(Url url) {
+        return new Address(url.host() + ":" + url.port());
+    }
+
+    private static Optional<Member> findOnly(List<Member> candidates, Predicate<Member> fits) {
+        var found = candidates.stream().filter(fits).toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+}
