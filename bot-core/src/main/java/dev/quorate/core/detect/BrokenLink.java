@@ -5,14 +5,16 @@ import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A member that cannot connect to another one, although both serve. They get by over the connections that the other
 /// one opens, or through the leader.
@@ -33,31 +35,65 @@ record BrokenLink(ObservedMember from, ObservedMember to, Optional<LogLine> fail
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(15);
 
     static List<BrokenLink> findAll(ClusterState seen) {
+        return findSuspected(seen).filter(BrokenLink::isConfirmed).toList();
+    }
+
+    /// Returns those of which the latest metrics or the log tell.
+    static Stream<BrokenLink> findSuspected(ClusterState seen) {
         var serving = ObservedMember.all(seen).stream()
                 .filter(member -> member.isServing() && member.startedAt().isPresent())
                 .toList();
         return serving.stream()
                 .flatMap(from -> serving.stream()
                         .filter(to -> !to.id().equals(from.id()))
-                        .flatMap(to -> find(from, to).stream()))
-                .toList();
+                        .map(to -> new BrokenLink(from, to, findFailure(from, to))))
+                .filter(link -> link.failure.isPresent() || link.isLostNow());
     }
 
-    /// One sample may have caught a moment, so it takes a second one, or the log.
-    private static Optional<BrokenLink> find(ObservedMember from, ObservedMember to) {
-        var peer = to.id().orElseThrow();
-        Predicate<Metrics> isLost = sample -> sample.lacksPeer(peer, from.memberList());
-        if (from.vitals().latest().filter(isLost).isEmpty()) {
-            return Optional.empty();
-        }
-        var started = Collections.max(
-                List.of(from.startedAt().orElseThrow(), to.startedAt().orElseThrow()));
-        var failure = from.searchLog(PROBE_FAILURE_LINE, LOG_WINDOW).reversed().stream()
-                .filter(line ->
-                        line.at().isAfter(started.plus(PROBE_INTERVAL)) && PeerLines.PEER_ID.captures(line, peer.hex()))
+    private static Optional<LogLine> findFailure(ObservedMember from, ObservedMember to) {
+        var since = findLastStart(from, to).plus(PROBE_INTERVAL);
+        var peer = to.id().orElseThrow().hex();
+        return from.searchLog(PROBE_FAILURE_LINE, LOG_WINDOW).reversed().stream()
+                .filter(line -> line.at().isAfter(since) && PeerLines.PEER_ID.captures(line, peer))
                 .findFirst();
-        var hasLasted = from.holdsInAllSamples(isLost) && from.wasSampledAfter(started.plus(TIME_TO_CONNECT));
-        return failure.isPresent() || hasLasted ? Optional.of(new BrokenLink(from, to, failure)) : Optional.empty();
+    }
+
+    private static Instant findLastStart(ObservedMember one, ObservedMember other) {
+        return Collections.max(
+                List.of(one.startedAt().orElseThrow(), other.startedAt().orElseThrow()));
+    }
+
+    /// One sample may have caught a moment, and a line outlasts its fault, so it takes two signs. Behind a new
+    /// firewall rule, the metrics may still count the connections that were open.
+    private boolean isConfirmed() {
+        if (!isLostNow()) {
+            return isPortBlocked();
+        }
+        return failure.isPresent()
+                || (from.holdsInAllSamples(this::isLost)
+                        && from.wasSampledAfter(findLastStart(from, to).plus(TIME_TO_CONNECT)));
+    }
+
+    private boolean isLostNow() {
+        return from.vitals().latest().filter(this::isLost).isPresent();
+    }
+
+    private boolean isLost(Metrics sample) {
+        return sample.lacksPeer(to.id().orElseThrow(), from.memberList());
+    }
+
+    private boolean isPortBlocked() {
+        return from.seen().facts(from.host()).stream()
+                .flatMap(facts -> facts.symptoms().blockedPorts().stream())
+                .anyMatch(blocked -> listPeerUrls().contains(blocked.port()));
+    }
+
+    /// Returns the URLs that `from` calls.
+    List<Url> listPeerUrls() {
+        return from.memberList().stream()
+                .filter(member -> to.id().equals(Optional.of(member.id())))
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
     }
 
     boolean isReverseOf(BrokenLink other) {

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +67,11 @@ public final class ServingMemberDetector implements Detector {
     /// Whether it only says that two members do not connect.
     public static boolean isBrokenLink(Finding finding) {
         return finding.code().equals(PEER_UNREACHABLE);
+    }
+
+    /// Returns the hosts from which it is worth trying the peers' ports.
+    public static Set<Address> findHostsThatMayLackPeers(ClusterState seen) {
+        return BrokenLink.findSuspected(seen).map(link -> link.from().host()).collect(Collectors.toSet());
     }
 
     /// Returns the finding on two other members that reach each other in neither direction, and so need this one.
@@ -124,10 +130,7 @@ public final class ServingMemberDetector implements Detector {
     private static Finding toFinding(List<BrokenLink> links) {
         var from = links.getFirst().from();
         var peers = links.stream().map(BrokenLink::to).toList();
-        var urls = from.memberList().stream()
-                .filter(member -> peers.stream().anyMatch(peer -> peer.id().equals(Optional.of(member.id()))))
-                .flatMap(member -> member.peerUrls().stream())
-                .toList();
+        var urls = links.stream().flatMap(link -> link.listPeerUrls().stream()).toList();
         return PEER_UNREACHABLE
                 .on(
                         from.host(),

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.ServingMemberDetector;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.PeerPaths;
 import java.util.HashMap;
@@ -26,33 +26,15 @@ record PeerPortProber(PreflightRunner prober) {
         return probe(host -> runsIsolated(host, seen), seen);
     }
 
-    /// Returns the ports that members which serve cannot connect to, by those members. Needs their metrics.
+    /// Returns the ports that members which serve cannot connect to, by those members. Needs their metrics and logs.
     Map<Address, List<BlockedPort>> findPortsOfLostPeers(ClusterState seen) throws InterruptedException {
-        var blocked = new HashMap<>(probe(host -> hasLostPeer(host, seen), seen));
+        var suspects = ServingMemberDetector.findHostsThatMayLackPeers(seen);
+        var blocked = new HashMap<>(probe(host -> host.unit().isPresent() && suspects.contains(host.address()), seen));
         blocked.replaceAll((host, ports) -> ports.stream()
                 .filter(port -> !port.port()
                         .equals(findPeerUrl(seen.host(host).orElseThrow(), seen).orElseThrow()))
                 .toList());
         return blocked;
-    }
-
-    private static boolean hasLostPeer(HostView host, ClusterState seen) {
-        var serving = seen.answered().stream()
-                .filter(EndpointView.Answered::isServing)
-                .toList();
-        var own = serving.stream()
-                .filter(view -> view.endpoint().address().equals(host.address()))
-                .findFirst()
-                .orElse(null);
-        if (own == null || host.unit().isEmpty()) {
-            return false;
-        }
-        var sample = seen.exam().of(own.endpoint()).flatMap(Vitals::latest);
-        return sample.isPresent()
-                && serving.stream()
-                        .map(view -> view.status().memberId())
-                        .anyMatch(peer -> !peer.equals(own.status().memberId())
-                                && sample.get().lacksPeer(peer, seen.lastMemberList()));
     }
 
     private Map<Address, List<BlockedPort>> probe(Predicate<HostView> isAiling, ClusterState seen)

@@ -93,6 +93,42 @@ final class ServingMemberDetectorTest {
     }
 
     @Test
+    void a_new_firewall_rule_is_found_while_the_open_connections_still_count() {
+        var ward = new Ward().peers(1, 2, 1, 1).peers(1, 3, 1, 1).logs(1, 1, failure(3, "i/o timeout"), JUST_NOW);
+        assertThat(ServingMemberDetector.findHostsThatMayLackPeers(ward.seen())).containsExactly(Scene.address(1));
+        assertThat(warnings(ward)).as("the port is open again").isEmpty();
+
+        var closed = new BlockedPort(Scene.peer(3), List.of(Scene.address(1)), "no answer");
+        ward.scene.host(1, host -> host.symptoms = host.symptoms.cutOffBy(List.of(closed)));
+
+        assertThat(only(ward).code().id()).isEqualTo("peer-port-blocked");
+    }
+
+    @Test
+    void a_listener_on_loopback_is_no_firewall() {
+        var ward = new Ward().peers(1, 2, 1, 1).peers(1, 3, 0, 0);
+        ward.logs(
+                1,
+                1,
+                "health check for peer " + Scene.id(3).hex()
+                        + " could not connect: dial tcp 10.0.1.3:2380: connect: connection refused",
+                JUST_NOW);
+        var closed = new BlockedPort(Scene.peer(3), List.of(Scene.address(1)), "the connection is refused");
+        ward.scene.host(1, host -> host.symptoms = host.symptoms.cutOffBy(List.of(closed)));
+        ward.scene.host(3, host -> host.environment.put("ETCD_LISTEN_PEER_URLS", "http://127.0.0.1:2380"));
+
+        var finding = only(ward);
+
+        assertThat(finding.summary())
+                .startsWith("etcd on 10.0.1.3 listens for its peers only at http://127.0.0.1:2380");
+        assertThat(finding.cures().toString()).contains("ETCD_LISTEN_PEER_URLS=http://0.0.0.0:2380");
+
+        ward.scene.host(
+                3, host -> host.environment.put("ETCD_LISTEN_PEER_URLS", "http://127.0.0.1:2380,http://10.0.1.3:2380"));
+        assertThat(only(ward).code().id()).isEqualTo("peer-port-blocked");
+    }
+
+    @Test
     void every_name_that_does_not_resolve_is_named_at_once() {
         var ward = withNames().peers(1, 2, 0, 0).peers(1, 3, 0, 0);
         ward.logs(1, 1, failure(2, "lookup node2: no such host"), JUST_NOW)

@@ -97,7 +97,7 @@ final class SharedAddressTest {
               console: {socket: chat.sock, allow-as: true}
             http: {listen: %d}
             """.formatted(endpoints.collect(Collectors.joining(", ")), httpPort));
-        return new ServedBot(folder, ClusterWiring.of(ConfigurationFile.read(file), new SystemClock())::connect);
+        return new ServedBot(folder, ClusterWiring.of(ConfigurationFile.read(file), new SystemClock()));
     }
 
     private static String labelOf(RealCluster cluster, int index) {

@@ -81,13 +81,14 @@ others() {
 }
 
 # The best of the installed units: running, then enabled, then masked until the next boot, then merely there.
+# What a person has started with systemd-run comes after a unit that is enabled or masked for a repair.
 choose() {
   # shellcheck disable=SC2086  # names without blanks
   systemctl show --property=Id,LoadState,ActiveState,UnitFileState,MainPID -- \
     $candidates | awk -F= '
       function rank() {
         if (load == "" || load == "not-found") return 0
-        if (pid > 0 || active == "active" || active == "activating") return 5
+        if (pid > 0 || active == "active" || active == "activating") return file == "transient" ? 2.5 : 5
         if (file ~ /^enabled/) return 4
         if (file == "masked-runtime") return 3
         return load == "masked" ? 1 : 2
@@ -98,8 +99,10 @@ choose() {
       END { settle(); print chosen }'
 }
 case $holder in *[!A-Za-z0-9:_.@-]*) holder= ;; esac
+transient=
+[ ! -f "/run/systemd/transient/$holder" ] || transient=$holder holder=
 if [ -z "$unit" ] && { [ -z "$holder" ] || [ "$port" != 2379 ]; }; then
-  candidates="etcd2.service etcd-member.service etcd.service $(others)"
+  candidates="etcd2.service etcd-member.service etcd.service $transient $(others)"
   # Debian's alias outlives a mask of etcd.service, and would then pass for a unit of its own.
   [ ! /etc/systemd/system/etcd2.service -ef /lib/systemd/system/etcd.service ] || candidates=${candidates#* }
   [ ! -f "$manifest" ] || candidates="kubelet.service $candidates"

@@ -3,6 +3,10 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.PeerLines;
@@ -16,9 +20,12 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 /// etcd runs, and a firewall or a route keeps it from the other members, perhaps in one direction only.
+import java.util.regex.Pattern;
 
 public final class BlockedPeerPortCause implements HostCause {
     private static final LogPattern DIAL_ERROR_LINE = LogPattern.of("dial tcp " + PeerLines.HOST_AND_PORT_REGEX);
+    private static final LogPattern REFUSAL_LINE = LogPattern.of("dial tcp .*connection refused");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1|::1");
 
     private static final Code CODE = new Code(
             "peer-port-blocked",
@@ -28,20 +35,34 @@ public final class BlockedPeerPortCause implements HostCause {
             "A firewall or a route blocks the peer port, perhaps in one direction only.",
             "Open the peer port in both directions.");
 
+    private static final Code ON_LOOPBACK = new Code(
+            "peer-port-on-loopback",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd runs, but the other members log `connection refused` for its peer port.",
+            "`listen-peer-urls` names only localhost.",
+            "Set it to the host's address, and restart etcd.");
+
     @Override
     public List<Code> codes() {
-        return List.of(CODE);
+        return List.of(CODE, ON_LOOPBACK);
     }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var blocked = host.symptoms().blockedPorts();
+        var onLoopback = blocked.stream()
+                .flatMap(port -> findLoopbackListener(port, host.seen()).stream())
+                .findFirst();
+        if (onLoopback.isPresent()) {
+            return onLoopback;
+        }
         var others = blocked.stream().skip(1).map(other -> host.evidence(other.words()));
         return blocked.stream()
                 .findFirst()
                 .map(port -> CODE.on(host.address(), port.words())
                         .shownBy(others.toList())
-                        .shownBy(findDialErrors(port, host.seen()))
+                        .shownBy(findDialErrors(port, host.seen(), DIAL_ERROR_LINE))
                         .meaning(
                                 "Members must reach each other in both directions. Its data is not the cause, and a new"
                                         + " member would be cut off in the same way.")
@@ -51,15 +72,45 @@ public final class BlockedPeerPortCause implements HostCause {
                                 "nft list ruleset || iptables-save")));
     }
 
+    /// A proxy may forward the port to such a listener, so the peers must have been refused.
+    private static Optional<Finding> findLoopbackListener(BlockedPort blocked, ClusterState seen) {
+        var called = blocked.port();
+        var host = ObservedHost.at(called.address(), seen).orElse(null);
+        var unit = host == null ? null : host.unit().orElse(null);
+        if (host == null || unit == null) {
+            return Optional.empty();
+        }
+        var own = UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS");
+        var refusal = findDialErrors(blocked, seen, REFUSAL_LINE);
+        if (own.isEmpty()
+                || refusal.isEmpty()
+                || !own.stream().allMatch(url -> LOOPBACK.matcher(url.host()).matches())) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        var bindable =
+                called.address().isIpAddress() && host.addresses().contains(called.host()) ? called.host() : "0.0.0.0";
+        var edit =
+                host.settings().set(AdvisedSetting.LISTEN_PEER_URLS, new Url(called.scheme(), bindable, called.port()));
+        return Optional.of(ON_LOOPBACK
+                .on(
+                        at,
+                        "etcd on " + at + " listens for its peers only at " + own.getFirst()
+                                + ", so they cannot connect to it.")
+                .shownBy(refusal)
+                .meaning("Its data is not the cause.")
+                .curedBy(edit.toCureWithRestart(unit.supervisor(), new StopAdvice(at, seen))));
+    }
+
     /// What a member that cannot connect says about it.
-    private static List<Clue> findDialErrors(BlockedPort port, ClusterState seen) {
+    private static List<Clue> findDialErrors(BlockedPort port, ClusterState seen, LogPattern kind) {
         var dialed = port.port().host() + ":" + port.port().port();
         return port.from().stream()
                 .flatMap(peer -> new StartLog(seen.exam().log(peer))
                                 .filter(line -> DIAL_ERROR_LINE
                                         .findAll(line)
                                         .anyMatch(found -> dialed.equals(found.group(1) + ":" + found.group(2))))
-                                .findEvidence(DIAL_ERROR_LINE)
+                                .findEvidence(kind)
                                 .stream())
                 .limit(1)
                 .toList();
