@@ -127,10 +127,11 @@ public final class DamagedDataCause implements HostCause {
                 || detectDamage(host).filter(DamagedDataCause::barsRecovery).isPresent();
     }
 
-    public static boolean isOnlyWalDamaged(ObservedHost host) {
+    /// A database that is older than the log may be whole too.
+    public static boolean mayHaveWholeDatabase(ObservedHost host) {
         return !MisplacedWalCause.hasOldWal(host)
                 && detectDamage(host)
-                        .filter(found -> found.code().equals(DAMAGED_WAL))
+                        .filter(found -> List.of(DAMAGED_WAL, MISSING_DATABASE).contains(found.code()))
                         .isPresent();
     }
 

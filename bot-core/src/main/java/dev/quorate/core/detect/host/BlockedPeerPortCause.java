@@ -19,9 +19,9 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-/// etcd runs, and a firewall or a route keeps it from the other members, perhaps in one direction only.
 import java.util.regex.Pattern;
 
+/// etcd runs, and a firewall or a route keeps it from the other members, perhaps in one direction only.
 public final class BlockedPeerPortCause implements HostCause {
     private static final LogPattern DIAL_ERROR_LINE = LogPattern.of("dial tcp " + PeerLines.HOST_AND_PORT_REGEX);
     private static final LogPattern REFUSAL_LINE = LogPattern.of("dial tcp .*connection refused");

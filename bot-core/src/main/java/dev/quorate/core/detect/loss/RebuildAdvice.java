@@ -250,7 +250,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 RebuildCommands.offer("Then rebuild the cluster from that backup." + loss, recovery));
     }
 
-    /// Beside a damaged log, the database may be whole and go beyond the revision that a restore reaches.
+    /// Beside a log that etcd cannot use, the database may be whole and go beyond the revision that a restore reaches.
     private List<Cure> adviseSalvage(long restored) {
         for (var member : survey.members()) {
             var host = member.host().orElseThrow();

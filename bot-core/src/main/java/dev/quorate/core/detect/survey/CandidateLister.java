@@ -76,7 +76,7 @@ record CandidateLister(ClusterState seen) {
             return Condition.EMPTY;
         }
         if (observed.isPresent() && DamagedDataCause.barsRecovery(observed.get())) {
-            var hasDatabase = seen.database(host).isPresent() && DamagedDataCause.isOnlyWalDamaged(observed.get());
+            var hasDatabase = seen.database(host).isPresent() && DamagedDataCause.mayHaveWholeDatabase(observed.get());
             return hasDatabase ? Condition.DATABASE_ONLY : Condition.DAMAGED;
         }
         return copy.isPresent() ? Condition.USABLE : findConditionOfFiles(host, pod);
