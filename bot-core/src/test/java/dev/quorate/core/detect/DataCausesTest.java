@@ -131,6 +131,17 @@ final class DataCausesTest {
     }
 
     @Test
+    void a_database_that_is_older_than_its_log_is_saved_unless_etcd_has_just_made_it() {
+        var host =
+                new BrokenHost(Scene.of(1), 1).logs(STARTING, "panic: failed to find database snapshot file", EXITED);
+        var copy = "cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged";
+
+        assertThat(host.where(one -> one.holds(900, 950, Shared.UNKNOWN)).advice())
+                .contains(copy);
+        assertThat(host.where(one -> one.holds(1, 0, Shared.UNKNOWN)).advice()).doesNotContain(copy);
+    }
+
+    @Test
     void intact_data_is_recovered_from_although_a_damaged_copy_goes_further() {
         var scene = Scene.of(3)
                 .silent(1)
