@@ -26,7 +26,7 @@ fault damage-wal wal-damaged advice='replace member 10.0.1.2'
 fault lose-database database-missing advice='replace member 10.0.1.2'
 
 on_lab 3 --flavor kubespray --etcd 3.6.17
-fault close-peer-port peer-port-blocked 'by_hand=All members still serve'
+fault close-peer-port peer-port-blocked 'by_hand=These members still serve'
 fault kill-repeatedly stops-repeatedly before=spoil_lab
 fault close-peer-port peer-port-blocked before=shorten_logs after=fall_behind
 fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'

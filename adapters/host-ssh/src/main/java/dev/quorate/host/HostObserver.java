@@ -259,7 +259,7 @@ final class HostObserver {
             return new Failed(
                     Obstacle.OTHER,
                     "its settings and state take more than " + Amounts.bytes(ScriptOutcome.MAX_STDOUT),
-                    "Look for a huge environment file in the unit of etcd on " + host + ".");
+                    "Look for a huge environment file, start script or manifest of etcd on " + host + ".");
         }
         if (parser.isGarbled() || (!report.has("end") && exited.status() == 0)) {
             return UNREADABLE;

@@ -57,10 +57,14 @@ public final class BlockingFindings {
     /// "Will it come back?" Returns why the member that runs on this host must not be stopped for a restart. The
     /// certificates of the others and of the bot count too, because every connection to it will be a new one.
     public static Optional<Finding> findRestartBlocker(Address host, ClusterState seen) {
+        return findStartBlocker(host, seen).or(() -> ServingMemberDetector.findCutBetweenOthers(host, seen));
+    }
+
+    /// The same for a plan that stops all members, and so needs no quorum meanwhile.
+    public static Optional<Finding> findStartBlocker(Address host, ClusterState seen) {
         return listRestartBlockers(host, seen)
                 .findFirst()
-                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen))
-                .or(() -> ServingMemberDetector.findCutBetweenOthers(host, seen));
+                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen));
     }
 
     /// Returns all those reasons that a detector reports by itself.

@@ -40,7 +40,8 @@ public final class ServingMemberDetector implements Detector {
             "Repair the firewall, the route or the name.");
 
     private static final String MEANING =
-            "All members still serve. But no member can be added, and the next failure or restart may cost the quorum.";
+            "These members still serve. But no member can be added, and the next failure or restart may cost the"
+                    + " quorum.";
 
     @Override
     public List<Code> codes() {
@@ -69,13 +70,24 @@ public final class ServingMemberDetector implements Detector {
         return finding.code().equals(PEER_UNREACHABLE);
     }
 
+    /// Whether it says that, or names the cause.
+    public static boolean isAboutLink(Finding finding) {
+        return isBrokenLink(finding)
+                || Stream.of(new DnsFailureCause(), new WebProxyCause(), new BlockedPeerPortCause())
+                        .anyMatch(cause -> cause.codes().contains(finding.code()));
+    }
+
     /// Returns the hosts from which it is worth trying the peers' ports.
     public static Set<Address> findHostsThatMayLackPeers(ClusterState seen) {
         return BrokenLink.findSuspected(seen).map(link -> link.from().host()).collect(Collectors.toSet());
     }
 
     /// Returns the finding on two other members that reach each other in neither direction, and so need this one.
+    /// A fourth member would connect them as well.
     static Optional<Finding> findCutBetweenOthers(Address host, ClusterState seen) {
+        if (ObservedMember.all(seen).stream().filter(ObservedMember::isServing).count() > 3) {
+            return Optional.empty();
+        }
         var links = BrokenLink.findAll(seen).stream()
                 .filter(link ->
                         !link.from().host().equals(host) && !link.to().host().equals(host))

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 final class ServingMemberDetectorTest {
+    private static final String GUARDED_KILL =
+            "find -L /proc/4711/fd -maxdepth 1 -samefile /var/lib/etcd2/member/snap/db | grep -q . && kill 4711";
     private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
     @Test
@@ -28,7 +30,7 @@ final class ServingMemberDetectorTest {
         assertThat(finding.code().id()).isEqualTo("etcd-outside-unit");
         assertThat(finding.summary()).contains("process 4711", "etcd2.service");
         assertThat(finding.meaning()).contains("keep the quorum");
-        assertThat(lines(finding)).containsSubsequence("kill 4711", "start member 10.0.1.2");
+        assertThat(lines(finding)).containsSubsequence(GUARDED_KILL, "start member 10.0.1.2");
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
                 .contains(finding);
     }
@@ -41,7 +43,18 @@ final class ServingMemberDetectorTest {
             host.symptoms = host.symptoms.ownedBy(new TreeSet<>(List.of("root")));
         });
 
-        assertThat(lines(warnings(ward).getFirst())).containsSubsequence("kill 4711", "diagnose 10.0.1.2");
+        assertThat(lines(warnings(ward).getFirst())).containsSubsequence(GUARDED_KILL, "diagnose 10.0.1.2");
+    }
+
+    @Test
+    void a_stray_etcd_keeps_running_beside_a_unit_without_data() {
+        var ward = new Ward();
+        ward.scene.host(2, SceneHost::wiped).host(2, ServingMemberDetectorTest::hasStray);
+
+        assertThat(warnings(ward))
+                .flatMap(ServingMemberDetectorTest::lines)
+                .contains("ps -ww -o args= -p 4711")
+                .noneMatch(line -> line.contains("kill") || line.startsWith("start member"));
     }
 
     @Test
@@ -69,7 +82,7 @@ final class ServingMemberDetectorTest {
         ward.scene.host(2, ServingMemberDetectorTest::hasStray);
 
         assertThat(warnings(ward).getFirst().code().id()).isEqualTo("port-taken");
-        assertThat(lines(warnings(ward).getFirst())).contains("kill 4711");
+        assertThat(lines(warnings(ward).getFirst())).contains(GUARDED_KILL);
     }
 
     @Test
@@ -163,6 +176,9 @@ final class ServingMemberDetectorTest {
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), bothWays))
                 .isPresent();
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(1), bothWays))
+                .isEmpty();
+        assertThat(BlockingFindings.findStartBlocker(Scene.address(2), bothWays))
+                .as("a restore stops all members")
                 .isEmpty();
     }
 

@@ -67,7 +67,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                                 "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
                 .or(() -> cluster.usableHosts().stream()
                         .filter(this::servesClients)
-                        .flatMap(place -> BlockingFindings.findRestartBlocker(place.address(), seen()).stream())
+                        .flatMap(place -> BlockingFindings.findStartBlocker(place.address(), seen()).stream())
                         .findFirst()
                         .map(refusals::forCause));
     }

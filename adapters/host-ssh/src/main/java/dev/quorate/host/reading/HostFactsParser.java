@@ -238,6 +238,10 @@ public final class HostFactsParser {
         if (unit == null || !(unit.stopped() || unit.crashLoops()) || !hasReadPortOf(unit)) {
             return Optional.empty();
         }
+        // A package's unit that nobody uses says nothing about the way in which etcd is run.
+        if (unit.activeState().equals("inactive") && !unit.startsAtBoot() && !unit.isStartLocked()) {
+            return Optional.empty();
+        }
         return PortOwners.parse(report.values("holder")).findUnmanagedEtcd(report.values("living-holder"));
     }
 

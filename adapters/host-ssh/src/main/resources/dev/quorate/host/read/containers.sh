@@ -28,7 +28,7 @@ other_manifests() {
     [ ! -L "$other" ] || [ "$(cd "${manifest%/*}" && realpath -ms -- "$(readlink -- "$other")")" != "$manifest" ] || continue
     [ ! -L "$manifest" ] || [ -L "$other" ] || [ ! "$other" -ef "$manifest" ] || continue
     grep -qsE 'data-dir|DATA_DIR|listen-peer|LISTEN_PEER|name[^a-z]+etcd([^-]|$)' -- "$other" || continue
-    say other-manifest-file "$other" other-manifest "$(head -c 65536 -- "$other" | tr -d '\000')"
+    say other-manifest-file "$other" other-manifest "$(head -c 524288 -- "$other" | tr -d '\000')"
   done
 }
 
@@ -39,7 +39,7 @@ describe_pod() { # PROPERTIES-OF-KUBELET
   say manifest-file "$file"
   # A drop-in of ours mounts another manifest over it at kubelet's next start.
   ours=$(printf '%s\n' "$1" | sed -n 's/.*"\(\/run\/quorate\(-settings\)\?\/zz-quorate-[A-Za-z0-9]*\.yaml\)".*/\1/p')
-  say manifest "$(head -c 65536 -- "${ours:-$file}" | tr -d '\000')"
+  say manifest "$(head -c 524288 -- "${ours:-$file}" | tr -d '\000')"
   other_manifests
   for pid in $(pod_processes); do say pod-process "$pid $(ps -o etimes= -p "$pid" | tr -d ' ')"; done
   ! command -v ctr >/dev/null || say ctr yes

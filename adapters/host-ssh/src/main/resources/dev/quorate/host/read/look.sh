@@ -220,8 +220,7 @@ certificate() {
 script() {
   case ${1##*/} in sh | bash | dash | env) return 0 ;; esac
   [ -f "$1" ] || return 0
-  text=$(head -c 16384 -- "$1" | tr -d '\000')
-  case ${2-}$text in given* | '#!'*) say script "$text" ;; esac
+  case ${2-}$(head -c 2 -- "$1" | tr -d '\000') in given* | '#!') say script "$(head -c 524288 -- "$1" | tr -d '\000')" ;; esac
 }
 
 # What it said last, if it is not up.

@@ -308,10 +308,11 @@ final class HostFactsParserTest {
     }
 
     @Test
-    void a_last_start_a_container_and_another_cluster_are_no_strays() {
+    void a_last_start_an_unused_unit_a_container_and_another_cluster_are_no_strays() {
         assertThat(List.of(
                         withHolder("failed", "/system.slice/etcd.service", "", "2379"),
                         withHolder("active", "/user.slice/user-0.slice/session-7.scope", "7", "2379"),
+                        withHolder("inactive", "/user.slice/user-0.slice/session-7.scope", "7", "2379"),
                         withHolder("failed", "/system.slice/docker-1f.scope", "7", "2379"),
                         withHolder("failed", "/system.slice/other.service", "7", "4001")))
                 .allMatch(facts -> facts.symptoms().strayPid().isEmpty());

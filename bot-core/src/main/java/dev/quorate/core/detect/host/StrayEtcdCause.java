@@ -1,7 +1,6 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.HostCause;
@@ -13,6 +12,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class StrayEtcdCause implements HostCause {
         return Optional.of(code.on(at, summary)
                 .shownBy(new StartLog(host.logLines()).findEvidence(PortOrLockCause.PORT_TAKEN_LINE))
                 .meaning("It was probably started by hand. " + describeEffect(host))
-                .curedBy(adviseEnd(host, unit, pid))
+                .curedBy(host.hasWal() ? adviseEnd(host, unit, pid) : List.of(adviseSettings(host, pid)))
                 .curedBy(adviseStart(host)));
     }
 
@@ -59,9 +59,9 @@ public final class StrayEtcdCause implements HostCause {
         var canLoseIt = host.quorum()
                 .filter(clear -> clear.quorum().failureTolerance() > 0)
                 .isPresent();
-        return "It serves as the member, but nothing restarts it when it ends. "
+        return "It serves as the member, but the unit does not restart it when it ends. "
                 + (canLoseIt
-                        ? "The other members keep the quorum while it is away."
+                        ? "The other members keep the quorum while it is away, if none of them stops."
                         : "WARNING: Reads and writes fail from its end until the unit runs.");
     }
 
@@ -73,13 +73,28 @@ public final class StrayEtcdCause implements HostCause {
                     .byHand("The unit must not start before I have checked its data.")
                     .ifPresent(cures::add);
         }
-        var directory = host.data().map(HostView.DataDirectory::path).orElse("the unit's data directory");
+        var directory = host.data().orElseThrow().path();
         cures.add(new Cure.ByHand(
-                "On " + host.address() + ", end that process. The first command shows its database. If that is not in "
-                        + directory + ", keep that directory too: it may have the member's newest data.",
-                "ls -l /proc/" + pid + "/fd | grep /snap/db",
-                "kill " + pid));
+                "On " + host.address() + ", end that process. These commands show its database, and end it only if that"
+                        + " is the one in " + directory
+                        + ". Otherwise the unit would serve other data: leave the process"
+                        + " running, and first correct the unit's data directory.",
+                showDatabase(pid),
+                "find -L /proc/" + pid + "/fd -maxdepth 1 -samefile " + ShellWords.quote(directory + "/member/snap/db")
+                        + " | grep -q . && kill " + pid));
         return cures;
+    }
+
+    private static Cure adviseSettings(ObservedHost host, long pid) {
+        return new Cure.ByHand(
+                "Leave that process running, because the unit has no data to serve. On " + host.address()
+                        + ", give the unit the same data directory and settings. These commands show them.",
+                showDatabase(pid),
+                "ps -ww -o args= -p " + pid);
+    }
+
+    private static String showDatabase(long pid) {
+        return "ls -l /proc/" + pid + "/fd | grep /snap/db";
     }
 
     /// A process of root may leave files that the unit's user cannot write. It removes some at its end.

@@ -1,6 +1,7 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.ServingMemberDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 
@@ -14,7 +15,7 @@ public record IncidentTopic(String name) {
     public static final IncidentTopic CERTIFICATES = new IncidentTopic("certificates");
     public static final IncidentTopic NETWORK = new IncidentTopic("network");
 
-    public static final IncidentTopic PEERS = new IncidentTopic("peers");
+    public static final IncidentTopic PEERS = new IncidentTopic("peer-unreachable");
     public static final IncidentTopic BOT_LATE = new IncidentTopic("late");
     public static final IncidentTopic PAGING = new IncidentTopic("paging");
     public static final IncidentTopic DELETED_KEYS = new IncidentTopic("keys-deleted");
@@ -68,6 +69,6 @@ public record IncidentTopic(String name) {
         if (Findings.isAboutCertificates(finding)) {
             return CERTIFICATES;
         }
-        return code.startsWith("peer") || code.equals("address-changed") ? PEERS : new IncidentTopic(code);
+        return ServingMemberDetector.isAboutLink(finding) ? PEERS : new IncidentTopic(code);
     }
 }
