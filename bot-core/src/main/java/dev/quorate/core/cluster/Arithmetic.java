@@ -10,11 +10,9 @@ import java.util.function.UnaryOperator;
 public record Arithmetic(List<Seat> seats) {
     /// A member, reduced to what the quorum depends on. `id` is NOBODY for a member that is only planned.
     public record Seat(MemberId id, Url peerUrl, String where, boolean voter, boolean healthy) {
-        /// Its host, or its label on a shared host. A peer URL on loopback does not name that.
+        /// Its host, or its label on a shared host. The peer URL need not name either.
         public Address address() {
-            return peerUrl.address().isLocal() || where.startsWith(peerUrl.host() + ":")
-                    ? new Address(where)
-                    : peerUrl.address();
+            return Address.isValid(where) ? new Address(where) : peerUrl.address();
         }
 
         Seat withHealth(boolean now) {

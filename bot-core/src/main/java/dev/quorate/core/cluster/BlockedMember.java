@@ -39,7 +39,7 @@ public record BlockedMember(Member member, boolean certain) {
         var mayBe = member.started()
                 && member.voter()
                 && isSilent
-                && hasActivePeers(seen, member).orElse(mayListen);
+                && hasActivePeers(seen.exam(), member).orElse(mayListen);
         return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
     }
 
@@ -61,9 +61,8 @@ public record BlockedMember(Member member, boolean certain) {
 
     /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
     /// its start.
-    private static Optional<Boolean> hasActivePeers(ClusterState seen, Member member) {
-        return seen.exam()
-                .latestSamples()
+    static Optional<Boolean> hasActivePeers(Examination exam, Member member) {
+        return exam.latestSamples()
                 .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
                 .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)
                 .reduce(Boolean::logicalOr);

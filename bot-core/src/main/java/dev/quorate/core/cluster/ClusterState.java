@@ -349,15 +349,25 @@ public record ClusterState(
         return MemberLocator.of(this).listSharedHosts();
     }
 
+    /// Returns those of them on which the member of this name runs, or has its endpoint.
+    public List<Address> sharedHostsOf(Address name) {
+        return MemberLocator.of(this).listSharedHostsOf(name);
+    }
+
     /// Returns the one of these members that is behind this endpoint. Empty if several fit.
     public Optional<Member> findMemberBehind(EndpointView view, List<Member> members) {
-        return new MemberLocator(endpoints, members).findMember(view);
+        return new MemberLocator(endpoints, members, exam).findMember(view);
+    }
+
+    /// Whether this endpoint has its member only because no other is left. That is too little to act on.
+    public boolean isMemberGuessed(EndpointView view) {
+        return MemberLocator.of(this).isGuessed(view);
     }
 
     /// Returns a list that a member has sent, with labels for those that share a host.
     public List<Member> addLabels(List<Member> listed) {
         return listed.stream()
-                .map(new MemberLocator(endpoints, listed)::addLabel)
+                .map(new MemberLocator(endpoints, listed, exam)::addLabel)
                 .toList();
     }
 

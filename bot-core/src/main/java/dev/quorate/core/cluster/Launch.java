@@ -7,7 +7,12 @@ import java.util.Optional;
 /// What a member's command line tells of its installation. The line itself may hold secrets, and is not kept.
 ///
 /// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell
-public record Launch(Kind kind, Optional<String> dataDirectory) {
+/// - `hasConfigFile`: whether a flag names a configuration file. etcd then ignores all other flags
+public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfigFile) {
+    public Launch(Kind kind, Optional<String> dataDirectory) {
+        this(kind, dataDirectory, false);
+    }
+
     public enum Kind {
         /// Anything but kubeadm. A command line does not show systemd, so a unit is only assumed.
         UNIT,
@@ -22,10 +27,13 @@ public record Launch(Kind kind, Optional<String> dataDirectory) {
         }
         var isKubeadm = words.getFirst().equals("etcd")
                 && words.stream().anyMatch(word -> word.matches("--peer-key-file=/.*/etcd/peer\\.key"));
+        var hasFile = ExecStartArguments.findFlagValue(words, "--config-file")
+                .filter(path -> !path.isEmpty())
+                .isPresent();
         var data = ExecStartArguments.findFlagValue(words, "--data-dir")
                 .map(Container::normalizePath)
-                .filter(path -> path.matches("/[\\w./-]{1,200}"));
-        return Optional.of(new Launch(isKubeadm ? Kind.KUBEADM : Kind.UNIT, data));
+                .filter(path -> !hasFile && path.matches("/[\\w./-]{1,200}"));
+        return Optional.of(new Launch(isKubeadm ? Kind.KUBEADM : Kind.UNIT, data, hasFile));
     }
 
     /// Returns what all members that were read have in common. Empty if none was read, or if their kinds differ.

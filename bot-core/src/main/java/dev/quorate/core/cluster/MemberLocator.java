@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// laptop the members share a host, and behind the published ports of containers the endpoints do.
 ///
 /// It must not ask for the cluster's health, which depends on it.
-record MemberLocator(List<EndpointView> views, List<Member> members) {
+record MemberLocator(List<EndpointView> views, List<Member> members, Examination exam) {
     private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "::1");
 
     /// Uses the list of a member that answers, and without one the members that have answered before.
@@ -25,11 +25,19 @@ record MemberLocator(List<EndpointView> views, List<Member> members) {
                         .flatMap(view -> findRemembered(view).stream())
                         .distinct()
                         .toList());
-        return new MemberLocator(seen.endpoints(), members);
+        return new MemberLocator(seen.endpoints(), members, seen.exam());
     }
 
     /// Returns empty if several members fit.
     Optional<Member> findMember(EndpointView view) {
+        return findByEvidence(view).or(() -> findByElimination(view));
+    }
+
+    boolean isGuessed(EndpointView view) {
+        return findByEvidence(view).isEmpty() && findByElimination(view).isPresent();
+    }
+
+    private Optional<Member> findByEvidence(EndpointView view) {
         if (view instanceof EndpointView.Answered answered) {
             return findOnly(
                     members, member -> member.id().equals(answered.status().memberId()));
@@ -42,10 +50,35 @@ record MemberLocator(List<EndpointView> views, List<Member> members) {
         if (!isShared(url, views)) {
             return known.or(() -> findOnly(members, member -> member.isAt(url.address())));
         }
-        var isOnlySilent =
-                views.stream().allMatch(other -> other.equals(view) || other instanceof EndpointView.Answered);
-        return known.or(() -> findOnly(members, member -> member.hasPeerUrlAt(url.address())))
-                .or(() -> isOnlySilent ? findOnly(absent, member -> mayBeAt(url, member)) : Optional.empty());
+        return known.or(() -> findOnly(members, member -> member.hasPeerUrlAt(url.address()))
+                .filter(member -> mayBePortOf(member, view)));
+    }
+
+    /// The only member on a host may have several ports. But a silent one may also be that of a former neighbor.
+    private boolean mayBePortOf(Member member, EndpointView silent) {
+        var url = silent.endpoint();
+        return findRemembered(silent)
+                .map(last -> last.id().equals(member.id()) || last.peerUrls().equals(member.peerUrls()))
+                .orElseGet(() -> !isAnswering(member)
+                        || findByClientUrl(url, List.of(member)).isPresent()
+                        || Url.USUAL_PORTS.containsAll(listPortsOn(url.host())));
+    }
+
+    /// Pairs the only silent port with the only member that is missing, unless another member has answered there.
+    private Optional<Member> findByElimination(EndpointView view) {
+        var url = view.endpoint();
+        var silent = views.stream().filter(EndpointView.Silent.class::isInstance);
+        return silent.toList().equals(List.of(view))
+                        && isShared(url, views)
+                        && findRemembered(view).isEmpty()
+                ? findOnly(members, member -> !isAnswering(member) && mayBeAt(url, member))
+                        .filter(this::mayBeDown)
+                : Optional.empty();
+    }
+
+    /// A member to which its peers are connected may just have no endpoint.
+    private boolean mayBeDown(Member absent) {
+        return !BlockedMember.hasActivePeers(exam, absent).orElse(false);
     }
 
     /// Returns the silent endpoints that belong to the absent members, if it is only unknown which to which.
@@ -54,12 +87,15 @@ record MemberLocator(List<EndpointView> views, List<Member> members) {
             return List.of();
         }
         var paired = views.stream().flatMap(view -> findMember(view).stream()).toList();
-        var absent = members.stream().filter(member -> member.started() && !paired.contains(member));
-        var unpaired = views.stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent && findMember(view).isEmpty())
+        var absent = members.stream()
+                .filter(member -> member.started() && !paired.contains(member))
                 .toList();
-        return absent.count() == unpaired.size() ? unpaired : List.of();
+        var unpaired = views.stream()
+                .filter(view -> view instanceof EndpointView.Silent silent
+                        && silent.lastMember().isEmpty()
+                        && findMember(view).isEmpty())
+                .toList();
+        return absent.size() == unpaired.size() && absent.stream().allMatch(this::mayBeDown) ? unpaired : List.of();
     }
 
     /// A member that advertises another port of this host is not behind this one, unless all advertise that port.
@@ -93,7 +129,7 @@ record MemberLocator(List<EndpointView> views, List<Member> members) {
             return member;
         }
         var endpoint = views.stream()
-                .filter(view -> findMember(view).map(Member::id).equals(Optional.of(member.id())))
+                .filter(view -> findByEvidence(view).map(Member::id).equals(Optional.of(member.id())))
                 .map(EndpointView::endpoint);
         var advertised = member.clientUrls().stream()
                 .filter(url -> findByClientUrl(url, members).isPresent());
@@ -124,23 +160,56 @@ record MemberLocator(List<EndpointView> views, List<Member> members) {
                         .anyMatch(other -> isSameHost(
                                         view.endpoint().host(), other.endpoint().host())
                                 && !nameOf(view).equals(nameOf(other))))
-                .map(view -> view.endpoint().address());
+                .map(view -> view.endpoint().address())
+                .filter(host -> !isOrdinaryHost(host));
         return Stream.concat(listed, dialed).distinct().toList();
     }
 
-    /// On a host with one endpoint, a second entry is a leftover or a typo, and no neighbor.
+    /// Whether one member runs there and the others elsewhere. A further port is then that of a gateway.
+    private boolean isOrdinaryHost(Address host) {
+        return members.size() > 1 && listMembersOn(host).size() == 1;
+    }
+
+    /// On a host with one endpoint, a second entry is a leftover or a typo, and no neighbor. A host without any may be
+    /// behind forwarded ports.
     private boolean sharesHost(Member member) {
-        var onHost = members.stream()
-                .filter(other -> isSameHost(other.host().value(), member.host().value()))
-                .toList();
+        var onHost = listMembersOn(member.host());
         if (onHost.size() < 2) {
             return false;
         }
-        var ports = onHost.stream()
+        var dialed = listPortsOn(member.host().value());
+        var advertised = onHost.stream()
                 .flatMap(one -> one.clientUrls().stream().limit(1))
                 .map(Url::port);
-        return isAnyShared(views)
-                || (member.host().isLocal() && ports.distinct().count() > 1);
+        return (dialed.isEmpty() ? isAnyShared(views) : dialed.size() > 1)
+                || (member.host().isLocal() && advertised.distinct().count() > 1);
+    }
+
+    private List<Member> listMembersOn(Address host) {
+        return members.stream()
+                .filter(member -> isSameHost(member.host().value(), host.value()))
+                .toList();
+    }
+
+    private List<Integer> listPortsOn(String host) {
+        return views.stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> isSameHost(url.host(), host))
+                .map(Url::port)
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the shared hosts on which the member of this name runs, or has its endpoint.
+    List<Address> listSharedHostsOf(Address name) {
+        var listed = members.stream()
+                .map(this::addLabel)
+                .filter(member -> member.isCalled(name))
+                .map(Member::host);
+        var dialed = views.stream()
+                .filter(view -> nameOf(view).equals(name))
+                .map(view -> view.endpoint().address());
+        return Stream.concat(listed, dialed).filter(listSharedHosts()::contains).toList();
     }
 
     static boolean isAnyShared(List<EndpointView> views) {

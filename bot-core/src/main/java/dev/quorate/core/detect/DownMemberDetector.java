@@ -27,7 +27,10 @@ public record DownMemberDetector(List<HostCause> causes) implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
+        // The unit that was read on a shared host may be that of any member there.
+        var shared = seen.sharedHosts();
         return ObservedHost.all(seen)
+                .filter(host -> !shared.contains(host.address()))
                 .filter(host -> !host.isUp() && host.view().pod().isEmpty())
                 .flatMap(host -> causes.stream()
                         .flatMap(cause -> cause.detect(host).stream())

@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -79,7 +81,10 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
                     && !isExplained(
                             finding -> finding.subject() instanceof Subject.Host(var host) && member.isCalled(host))) {
-                down.add(memberDownFinding(new Address(member.where()), member.endpoint(), why));
+                down.add(
+                        isOnlyUnasked(member)
+                                ? unaskedFinding(member)
+                                : memberDownFinding(new Address(member.where()), member.endpoint(), why));
             }
         }
         var access = new ClientAccess(seen);
@@ -90,6 +95,22 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                     .ifPresent(why -> down.add(closedPortFinding(host, view.endpoint(), why)));
         }
         return List.copyOf(down);
+    }
+
+    private boolean isOnlyUnasked(Member member) {
+        return seen.answeringAs(member.id()).isEmpty()
+                && !seen.asked(member)
+                && ObservedMember.all(seen).stream()
+                        .flatMap(peer -> peer.vitals().latest().stream())
+                        .anyMatch(sample ->
+                                sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0);
+    }
+
+    private static Finding unaskedFinding(Member member) {
+        return DOWN_CAUSE_UNKNOWN
+                .on(member.address(), member.where() + " has no endpoint in my configuration, so I count it as down.")
+                .meaning("The other members are connected to it.")
+                .curedBy(new Cure.ByHand("Correct the cluster's `endpoints`, and run `systemctl reload quorate`."));
     }
 
     private static Finding closedPortFinding(Address host, Url endpoint, String why) {
@@ -250,10 +271,16 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 .map(view ->
                         view instanceof HostView.Unreached away && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
                 .orElse(seen.hosts().isEmpty());
-        if (ObservedMember.at(host, seen)
-                .filter(member ->
-                        seen.sharedHosts().contains(member.view().endpoint().address()))
-                .isPresent()) {
+        var shared = seen.sharedHostsOf(host);
+        var isForwarded = silence.map(silent -> silent.endpoint().address())
+                .filter(dialed -> shared.contains(dialed)
+                        && seen.lastMemberList().stream().noneMatch(member -> member.isAt(dialed)))
+                .isPresent();
+        if (isForwarded) {
+            return "I see only its port on " + silence.orElseThrow().endpoint().host()
+                    + ". If that port is published or forwarded, check the container or the forwarding too.";
+        }
+        if (!shared.isEmpty()) {
             return "It shares its host with other members, so I cannot inspect it there." + hint.orElse("");
         }
         return hasNoLogin

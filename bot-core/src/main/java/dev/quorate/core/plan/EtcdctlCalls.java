@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
@@ -40,14 +41,25 @@ record EtcdctlCalls(ClusterState seen, Credentials bot) {
     }
 
     /// `--cluster` dials what the members advertise. Behind the ports of one host, that may not work from outside.
-    String replaceClusterFlag(String command) {
+    /// `members` are those at the time of the command.
+    String replaceClusterFlag(String command, Arithmetic members) {
         if (seen.sharedHosts().isEmpty()) {
             return command;
         }
         var called = findEndpointsIn(Stream.of(command));
-        var others = seen.answered().stream().map(EndpointView::endpoint).filter(url -> !called.contains(url));
+        var others = seen.endpoints().stream()
+                .filter(view -> members.seats().stream().anyMatch(seat -> seat.healthy() && isEndpointOf(seat, view)))
+                .map(EndpointView::endpoint)
+                .filter(url -> !called.contains(url));
         return command.replace(
                 " --cluster", others.map(url -> " --endpoints=" + url).collect(Collectors.joining()));
+    }
+
+    /// A member that the plan adds has no id yet.
+    private boolean isEndpointOf(Arithmetic.Seat seat, EndpointView view) {
+        return seen.answeringAs(seat.id())
+                .map(view::equals)
+                .orElseGet(() -> seen.nameOf(view).equals(seat.address()));
     }
 
     /// Prefers the endpoint's own host. A masked unit does not show its certificates.

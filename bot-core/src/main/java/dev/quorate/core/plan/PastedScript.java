@@ -122,9 +122,12 @@ final class PastedScript {
             return Optional.empty();
         }
         for (var number = 1; number <= plan.steps().size(); number++) {
+            var start = steps.size();
             if (!canScript(plan.step(number)) || !addStep(number)) {
                 return Optional.empty();
             }
+            var members = plan.membersAfter(number);
+            steps.subList(start, steps.size()).replaceAll(line -> calls.replaceClusterFlag(line, members));
         }
         return Optional.of(assemble());
     }
@@ -142,9 +145,8 @@ final class PastedScript {
         lines.addAll(List.of("exec </dev/null", ""));
         lines.addAll(preflight);
         endpoints.forEach(endpoint -> lines.add("run etcdctl --endpoints=" + endpoint + " version"));
-        Stream.concat(cluster.stream(), steps.stream())
-                .map(calls::replaceClusterFlag)
-                .forEach(lines::add);
+        cluster.forEach(line -> lines.add(calls.replaceClusterFlag(line, plan.start())));
+        lines.addAll(steps);
         lines.addAll(List.of("", "echo all >\"$progress\"", command("place=; echo", describeEnd()), end));
         return String.join("\n", lines);
     }

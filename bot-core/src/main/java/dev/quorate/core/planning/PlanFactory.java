@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.observe.Observer;

@@ -83,7 +83,8 @@ public record TargetResolver(HostNames names, ClusterState seen) {
     }
 
     private Optional<Url> findEndpoint(Predicate<Url> fits) {
-        return findUnique(endpoints().filter(url -> fits.test(url) || fits.test(names.urlToDial(url))));
+        return findUnique(endpoints().filter(url -> fits.test(url) || fits.test(names.urlToDial(url))))
+                .filter(url -> findView(url).filter(seen::isMemberGuessed).isEmpty());
     }
 
     /// A proxy answers as a member too, so on a host with a unit its log decides.

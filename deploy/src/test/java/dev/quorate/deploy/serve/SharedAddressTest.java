@@ -79,7 +79,7 @@ final class SharedAddressTest {
                     .contains("done:", "the ports of these members");
             assertThat(say(bot, "alice", "members")).contains("node1", "node3").doesNotContain("node2");
             assertThat(say(bot, "alice", "add member node2 at " + labelOf(cluster, 1)))
-                    .contains("Several members run on 127.0.0.1");
+                    .contains("Several members or endpoints share the host");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.guards;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -42,17 +43,24 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .or(this::checkClusterHealth);
     }
 
-    /// A new member gets the ports of the others, and on such a host they are taken.
+    /// A new member gets the ports of the others. On a shared host they are taken, and a label is no host.
     private Optional<Refusal> refuseSharedHost() {
-        var host = Url.parse("http://" + address).map(Url::address).orElse(address);
-        if (!now.seen().sharedHosts().contains(host)) {
-            return Optional.empty();
-        }
-        return Optional.of(refusals.refuse(
+        var withPort = Url.parse("http://" + address)
+                .or(() -> now.seen().endpoints().stream()
+                        .map(EndpointView::endpoint)
+                        .filter(url -> address.value().equals(url.host() + ":" + url.port()))
+                        .findFirst());
+        var host = withPort.map(Url::address).orElse(address);
+        var isShared = now.seen().sharedHosts().contains(host);
+        return refusals.refuseIf(
+                isShared || withPort.isPresent(),
                 RefusalCode.UNSUPPORTED_INSTALLATION,
-                "Several members run on " + host + ", and I cannot choose the ports of another one.",
+                isShared
+                        ? "Several members or endpoints share the host of " + address
+                                + ", and I cannot choose the ports of a new member there."
+                        : address + " has a port, and I can give a new member only the ports of the others.",
                 "Add it with `etcdctl member add NAME --learner --peer-urls=URL`, and start it. Once it is in my"
-                        + " `endpoints`, I can promote it."));
+                        + " `endpoints`, I can promote it.");
     }
 
     private Optional<Refusal> refuseIfAlreadyMember() {

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
@@ -22,6 +23,7 @@ import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Cure;
@@ -30,14 +32,18 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingWriter;
 import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,6 +117,34 @@ public final class ManualProcedure {
                 now,
                 "add " + host + " as a learner. If etcd answers \"unhealthy cluster\", run it again",
                 "member add " + own + " --learner --peer-urls=" + url));
+        addStartAndPromotion(host, settings);
+        return toRefusal(RaftLogReplay.warningFor(host, seen).orElse(""));
+    }
+
+    /// `add member` refuses a shared host, so these steps come in its place.
+    private void addJoinOnSharedHost(KnownPeer peer, KnownPeer from) {
+        var via = seen.endpoints().stream()
+                .filter(view -> from.isNamed(seen.nameOf(view).value()))
+                .findFirst()
+                .orElse(seen.endpoints().getFirst())
+                .endpoint();
+        addMoveAside(peer.host());
+        steps.add(
+                block(
+                        "On " + peer.host() + ", add it as a learner. If etcd answers \"unhealthy cluster\", run it"
+                                + " again:",
+                        List.of("tool etcdctl --endpoints=" + via + " member add " + peer.name()
+                                + " --learner --peer-urls=" + peer.peerUrl())),
+                new Cure.ByHand("In the next step, LIST is the initial cluster that this command prints."));
+        addStartAndPromotion(
+                peer.host(),
+                new TreeMap<>(Map.of(
+                        "ETCD_NAME", peer.name(),
+                        "ETCD_INITIAL_CLUSTER", "LIST",
+                        "ETCD_INITIAL_CLUSTER_STATE", "existing")));
+    }
+
+    private void addStartAndPromotion(Address host, SortedMap<String, String> settings) {
         steps.addForEachKind(kind -> switch (kind) {
             case KUBEADM ->
                 List.of(block(
@@ -120,11 +154,10 @@ public final class ManualProcedure {
                         List.of(DOWN, ManualShellCommands.editManifest(settings), UP)));
             case UNIT ->
                 List.of(
-                        showSettings("On " + host + ", remove any discovery settings, and set these", settings),
+                        showSettings(host, "remove any discovery settings, and set these", settings),
                         block("Then start etcd there:", List.of(UP)));
         });
         addBotCommand("promote member " + host);
-        return toRefusal(RaftLogReplay.warningFor(host, seen).orElse(""));
     }
 
     public Refusal moveMember(Member old, Address to) {
@@ -195,7 +228,7 @@ public final class ManualProcedure {
         if (refusal.isPresent() && SplitBrain.detect(seen).isEmpty()) {
             return refusal.get();
         }
-        addRecoverySteps(from, seats);
+        addRecoverySteps(named.get(), seats);
         return toRefusal(
                 "Writes that never reached " + from
                         + " will be lost. With these manual steps, the last writes before the failure can"
@@ -243,7 +276,8 @@ public final class ManualProcedure {
                         .orElse(""));
     }
 
-    private void addRecoverySteps(Address from, List<KnownPeer> seats) {
+    private void addRecoverySteps(KnownPeer source, List<KnownPeer> seats) {
+        var from = source.host();
         var copy = "$DATA/member." + FileTimestamp.suffix(seen) + "-copy";
         var alone = BootstrapSettings.forceNewCluster(true);
         addStopSteps(from, seats);
@@ -258,7 +292,7 @@ public final class ManualProcedure {
                         List.of(DOWN, requireCopy, ManualShellCommands.editForOneStart(alone), UP)));
             case UNIT ->
                 List.of(
-                        showSettings("On " + from + ", set these", alone),
+                        showSettings(from, "set these", alone),
                         block("Then start etcd there as the only member:", List.of(requireCopy, UP)));
         });
         steps.add("Wait until my answer to `health` shows one healthy member."
@@ -272,9 +306,13 @@ public final class ManualProcedure {
             case UNIT ->
                 List.of(block("On " + from + ", remove both settings again. Then restart etcd:", List.of(DOWN, UP)));
         });
-        seats.stream()
-                .filter(peer -> !peer.host().equals(from))
-                .forEach(peer -> addBotCommand("add member " + peer.name() + " at " + peer.host()));
+        for (var peer : seats.stream().filter(one -> !one.host().equals(from)).toList()) {
+            if (seen.sharedHostsOf(peer.host()).isEmpty()) {
+                addBotCommand("add member " + peer.name() + " at " + peer.host());
+            } else {
+                addJoinOnSharedHost(peer, source);
+            }
+        }
     }
 
     public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, Remarks warnings) {
@@ -341,12 +379,29 @@ public final class ManualProcedure {
                         + " --mark-compacted, and restart all clients afterwards.");
     }
 
-    private static Cure showSettings(String words, SortedMap<String, String> settings) {
+    /// A command line without `--config-file` proves nothing, because a variable can name the file too.
+    private Cure showSettings(Address host, String words, SortedMap<String, String> settings) {
+        var keys = listLines(host, true, settings);
+        if (Launch.sharedIn(seen).filter(Launch::hasConfigFile).isPresent()) {
+            return new Cure.ByHand(
+                    "On " + host + ", " + words + " in the YAML file that etcd's --config-file names:",
+                    keys.stream().map(line -> line.name() + ": " + line.value()).toList());
+        }
         return new Cure.ByHand(
-                words + " in the file that has etcd's other settings, not in the shell:",
-                settings.entrySet().stream()
-                        .map(one -> one.getKey() + "=" + one.getValue())
+                "On " + host + ", " + words + " in the file that has etcd's other settings, not in the shell. If that"
+                        + " is a YAML file (--config-file), write " + SettingWriter.Line.describeKeys(keys)
+                        + " instead of these lines:",
+                listLines(host, false, settings).stream()
+                        .map(line -> SettingNames.toVariable(line.name()) + "=" + line.value())
                         .toList());
+    }
+
+    private List<SettingWriter.Line> listLines(Address host, boolean hasFile, SortedMap<String, String> settings) {
+        var own = HostSettings.of(host, seen);
+        return settings.entrySet().stream()
+                .flatMap(
+                        one -> own.listLinesIf(hasFile, BootstrapSettings.toKey(one.getKey()), one.getValue()).stream())
+                .toList();
     }
 
     private void addMemberRemoval(PlanContext now, Member member) {

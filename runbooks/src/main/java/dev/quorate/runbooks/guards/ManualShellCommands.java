@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.settings.ManifestEdits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -31,6 +32,9 @@ final class ManualShellCommands {
             "if test -e $DATA/member; then tool etcdutl snapshot status $DATA/member/snap/db -w table;"
                     + " else echo no data; fi");
 
+    private static final String REQUIRE_DATA_AND_UNIT =
+            "{ test -n \"$DATA\" && test -n \"${UNIT%.service}\" || ! echo 'fill in DATA and UNIT in step 1'; }";
+
     /// The manifest, wherever it is at that moment: a lock moves it, and `up` moves it back.
     private static final String POD = "\"$(pod)\"";
 
@@ -52,11 +56,12 @@ final class ManualShellCommands {
     }
 
     /// Returns the definitions that the `later` lines need, and a command that lists the dependent units. None of
-    /// these lines changes the host.
-    static List<String> define(Launch.Kind kind, String data, boolean tls, List<String> later) {
+    /// these lines changes the host. Without `data`, the person has to fill in the directory and the unit.
+    static List<String> define(Launch.Kind kind, Optional<String> data, boolean tls, List<String> later) {
+        var guard = data.isPresent() ? List.<String>of() : List.of(REQUIRE_DATA_AND_UNIT);
         var unit = unitOf(kind);
         var needsTool = later.stream().anyMatch(line -> line.contains("tool etcd"));
-        var lines = new ArrayList<>(List.of("DATA=" + data));
+        var lines = new ArrayList<>(List.of("DATA=" + data.orElse("")));
         if (later.stream().anyMatch(line -> line.contains("$PEER_SCHEME"))) {
             lines.addAll(PEER_PLACEHOLDERS);
         }
@@ -67,12 +72,13 @@ final class ManualShellCommands {
                         concat(
                                 tls && needsTool ? List.of("CACERT=FILE", "CERT=FILE", "KEY=FILE") : List.of(),
                                 // systemd reads a drop-in only under the unit's full name.
-                                List.of("UNIT=etcd", "UNIT=${UNIT%.service}.service"));
+                                List.of(data.isPresent() ? "UNIT=etcd" : "UNIT=", "UNIT=${UNIT%.service}.service"));
                 });
-        lines.addAll(defineFunction(DOWN, concat(List.of(checkDataDirectory(kind)), UnitCommands.stopAndWait(unit))));
+        var stop = concat(List.of(checkDataDirectory(kind)), UnitCommands.stopAndWait(unit));
+        lines.addAll(defineFunction(DOWN, concat(guard, stop)));
         if (later.contains(UP)) {
-            lines.addAll(defineFunction(
-                    UP, concat(StartLock.liftCommandsIfLocked(unit), List.of("systemctl start --no-block " + unit))));
+            var start = concat(StartLock.liftCommandsIfLocked(unit), List.of("systemctl start --no-block " + unit));
+            lines.addAll(defineFunction(UP, concat(guard, start)));
         }
         if (needsTool) {
             lines.add("tool() { " + runTool(kind, tls) + "; }");

@@ -94,7 +94,10 @@ final class ManualSteps {
     }
 
     private Cure define(Launch.Kind kind) {
-        var data = launch.flatMap(Launch::dataDirectory).orElse(USUAL_DATA_DIRECTORY);
+        // On a shared host, any value would be that of one member, and fit the shell of another just as well.
+        var data = sharesHosts && kind == Launch.Kind.UNIT
+                ? Optional.<String>empty()
+                : Optional.of(launch.flatMap(Launch::dataDirectory).orElse(USUAL_DATA_DIRECTORY));
         var lines = ManualShellCommands.define(kind, data, tls, listLines(kind));
         var values = new ArrayList<>(List.of("DATA"));
         if (lines.containsAll(ManualShellCommands.PEER_PLACEHOLDERS)) {
@@ -117,7 +120,8 @@ final class ManualSteps {
                         + " This block defines what the later steps"
                         + " use, and lists the units that depend on " + stopped + ". Those after RequiredBy keep"
                         + " running. Those after BoundBy stop with " + stopped + ", so start them again once it runs."
-                        + " Correct " + Amounts.list(values) + " for that " + (sharesHosts ? "member" : "host")
+                        + (data.isPresent() ? " Correct " : " Fill in ") + Amounts.list(values) + " for that "
+                        + (sharesHosts ? "member" : "host")
                         + ", and paste the block:",
                 lines);
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
@@ -186,14 +187,15 @@ public final class ReplaceMembers extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, RefusalFactory refusals, Address host) {
-        return refusals.refuseIf(
-                now.seen().host(host).isEmpty(),
-                RefusalCode.NOT_CONFIGURED,
-                host + " is not in my configuration, and I connect only to configured hosts.",
-                "Add `hosts: {\"" + host + "\": {}}` below `"
-                        + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
-                        + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
-                        + "` prints it."
-                        + " Then run `systemctl reload quorate` and ask again. No restart is needed.");
+        return SharedHostGuard.refuseIfOnSharedHost(host, now.seen())
+                .or(() -> refusals.refuseIf(
+                        now.seen().host(host).isEmpty(),
+                        RefusalCode.NOT_CONFIGURED,
+                        host + " is not in my configuration, and I connect only to configured hosts.",
+                        "Add `hosts: {\"" + host + "\": {}}` below `"
+                                + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
+                                + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
+                                + "` prints it."
+                                + " Then run `systemctl reload quorate` and ask again. No restart is needed."));
     }
 }

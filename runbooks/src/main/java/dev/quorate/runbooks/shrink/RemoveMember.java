@@ -199,7 +199,10 @@ public final class RemoveMember extends BuiltInRunbook {
     public static boolean mayHaveEndpoint(PlanContext now, Member member) {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()
-                        .filter(EndpointView.Silent.class::isInstance)
+                        .filter(view -> view instanceof EndpointView.Silent silent
+                                && silent.lastMember().stream()
+                                        .allMatch(last -> last.id().equals(member.id())
+                                                || last.peerUrls().equals(member.peerUrls())))
                         .anyMatch(view -> now.health().members().stream()
                                 .noneMatch(other -> now.seen().isEndpointOf(other, view)));
     }

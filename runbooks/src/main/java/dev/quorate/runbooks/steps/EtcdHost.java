@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Planned;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -18,7 +19,8 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     public static Planned planOnHost(
             Address address, ClusterState seen, RefusalFactory refusals, Function<EtcdHost, Planned> plan) {
         return switch (seen.host(address).orElse(null)) {
-            case null -> refusals.hostUnknown(address);
+            case null ->
+                SharedHostGuard.refuseIfOnSharedHost(address, seen).orElseGet(() -> refusals.hostUnknown(address));
             case HostView.Unreached unreached -> refusals.hostUnreached(unreached);
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {

@@ -3,24 +3,44 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.grow.AddMember;
+import dev.quorate.runbooks.recover.RecoverCluster;
+import dev.quorate.runbooks.shrink.RemoveMember;
+import dev.quorate.runbooks.stage.RunbookCall;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Members on one host, and containers behind the published ports of one host.
@@ -122,6 +142,181 @@ final class SharedHostTest {
         var ofMember = RebootGate.judge(new Address("10.0.1.1:22379"), seen);
 
         assertThat(ofMember.has(RebootCode.SHARED_HOST)).isTrue();
+    }
+
+    @Test
+    void a_silent_port_does_not_belong_to_the_last_member_that_answers_on_its_host() {
+        var seen = withoutSsh(
+                        onOneHost("10.0.1.1", 12_379, 22_379, 32_379).gone(2).gone(3))
+                .state();
+
+        assertThat(listNames(seen)).containsExactly("10.0.1.1", "10.0.1.1:22379", "10.0.1.1:32379");
+        assertThat(seen.sharedHosts()).containsExactly(Scene.address(1));
+    }
+
+    @Test
+    void a_member_keeps_its_second_port_while_that_is_silent() {
+        var seen = withSilentPort(Scene.of(1).state(), 4001);
+
+        assertThat(listNames(seen)).containsExactly("10.0.1.1", "10.0.1.1");
+        assertThat(seen.sharedHosts()).isEmpty();
+    }
+
+    @Test
+    void no_member_is_added_at_an_address_with_a_port() {
+        assertThat(printSteps(new AddMember(), "add member node4 at 10.0.1.4:22379", withoutSsh(Scene.of(3))))
+                .contains("10.0.1.4:22379 has a port");
+    }
+
+    @Test
+    void a_printed_recovery_on_a_shared_host_has_the_joins_and_guesses_no_directory() {
+        var scene = withoutSsh(onOneHost("10.0.1.1", 12_379, 22_379, 32_379));
+        var listed = scene.clear().members();
+        scene.silent(2).silent(3).reading(1, new EndpointView.NotCurrent("no leader", listed));
+
+        assertThat(printSteps(new RecoverCluster(), "recover cluster from etcd1", scene))
+                .contains("DATA=\n", "UNIT=\n", "down() {\n    { test -n \"$DATA\"", "up() {\n    { test -n \"$DATA\"")
+                .contains("http://10.0.1.1:12379 member add etcd2 --learner --peer-urls=http://10.0.1.1:7020")
+                .endsWith("`promote member 10.0.1.1:32379`.")
+                .doesNotContain("`add member");
+    }
+
+    @Test
+    void the_port_of_a_removed_container_is_not_given_to_its_successor() {
+        var removed = inCompose(3).clear().member(Scene.id(3));
+        var scene = inCompose(4).unconfigured(4).gone(3).endpoint(3, view -> rememberAt(view, removed));
+        var seen = scene.state();
+
+        assertThat(listNames(seen)).containsExactly("etcd1", "etcd2", "127.0.0.1:32379");
+        assertThat(scene.clear().downVoters()).hasSize(1).noneMatch(seen::asked);
+        assertThat(printSteps(new RemoveMember(), "remove member etcd4", scene)).contains("no endpoint for etcd4");
+    }
+
+    @Test
+    void a_container_that_its_peers_reach_is_not_behind_a_silent_port() {
+        var scene = inCompose(4).unconfigured(4).gone(3);
+        var contact = new Metrics.Series(Metric.ACTIVE_PEERS, Scene.id(4), Double.POSITIVE_INFINITY);
+        var vitals = new Vitals(
+                Credentials.NONE,
+                new Contact.Untried(),
+                Optional.empty(),
+                List.of(new Metrics(Scene.AT, Map.of(contact, 1.0))));
+        var first = scene.state().endpoints().getFirst().endpoint();
+        var seen = scene.exam(Examination.NONE.withEndpoints(Map.of(first, vitals)))
+                .state();
+
+        assertThat(listNames(seen)).containsExactly("etcd1", "etcd2", "127.0.0.1:32379");
+        assertThat(scene.clear().downVoters()).hasSize(1).noneMatch(seen::asked);
+        assertThat(listSummaries(seen))
+                .containsExactly("etcd4 has no endpoint in my configuration, so I count it as down.");
+    }
+
+    @Test
+    void a_command_does_not_take_a_port_for_a_member_that_is_only_guessed() throws InterruptedException {
+        var seen = inCompose(4).unconfigured(4).gone(3).state();
+        var ports = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
+        var resolver = new TargetResolver(new ReadOnlyCluster(ports.inventory(List.of()), ports, ports).names(), seen);
+        var silent = Optional.of(new Target("127.0.0.1:32379"));
+
+        assertThat(resolver.resolveForQuestion(silent)).isEqualTo(silent);
+        assertThat(resolver.resolveForQuestion(Optional.of(new Target("127.0.0.1:22379"))))
+                .contains(new Target("etcd2"));
+    }
+
+    @Test
+    void a_shared_host_does_not_hide_why_a_member_elsewhere_is_not_removed() {
+        var scene = onOneHost("10.0.1.1", 12_379, 22_379).host(1, _ -> {});
+        var seen = scene.with(5, "node5", false).unconfigured(5).state();
+
+        assertThat(((Refusal) plan("remove member 10.0.1.5", seen)).text()).contains("no endpoint for 10.0.1.5");
+    }
+
+    @Test
+    void a_gateway_does_not_make_its_host_shared() {
+        var plain = Scene.of(3).state();
+        var second = plain.answered().get(1);
+        var gateway = new EndpointView.Answered(
+                new Url("http", "10.0.1.1", 23_790), second.evidence(), second.status(), second.reading());
+
+        for (var seen : List.of(withEndpoint(plain, gateway), withSilentPort(plain, 23_790))) {
+            assertThat(seen.sharedHosts()).isEmpty();
+            assertThat(plan("restart members", seen)).isInstanceOf(Plan.class);
+        }
+    }
+
+    @Test
+    void a_second_port_on_one_host_does_not_make_a_typo_on_another_a_neighbor() {
+        var typo = new Member(Scene.id(4), "", List.of(new Url("http", "10.0.1.2", 2830)), List.of(), false);
+        var seen = Scene.of(3).member(4, typo).unconfigured(4).state();
+
+        assertThat(withSilentPort(seen, 4001).sharedHosts()).isEmpty();
+    }
+
+    @Test
+    void a_shared_host_has_no_finding_beside_those_of_its_members() {
+        var scene = onOneHost("10.0.1.1", 12_379, 22_379).silent(1).silent(2);
+        var seen = scene.host(1, host -> host.activeState = "inactive").state();
+
+        assertThat(Findings.detect(seen)).noneMatch(finding -> finding.isOn(Scene.address(1)));
+    }
+
+    @Test
+    void members_that_go_by_their_names_have_seats_of_their_own() {
+        assertThat(Arithmetic.of(onOneHost("10.0.1.1", 2379, 4001).clear()).seats())
+                .extracting(seat -> seat.address().value())
+                .containsExactly("etcd1", "etcd2");
+    }
+
+    @Test
+    void a_closed_forwarded_port_says_nothing_about_the_host_of_its_member() {
+        assertThat(Findings.detect(inCompose(3).silent(2).state()).toString())
+                .contains("I see only its port on 127.0.0.1")
+                .doesNotContain("The host is up", "shares its host");
+    }
+
+    @Test
+    void a_script_waits_for_the_forwarded_port_of_the_member_that_it_brings_back() {
+        var scene = Scene.of(3).silent(2).host(2, host -> host.activeState = "inactive");
+        for (var number = 1; number <= 3; number++) {
+            var port = new Url("http", "127.0.0.1", 10_000 * number + 2379);
+            scene.endpoint(
+                    number,
+                    view -> view instanceof EndpointView.Answered answer
+                            ? new EndpointView.Answered(port, view.evidence(), answer.status(), answer.reading())
+                            : new EndpointView.Silent(port, view.evidence(), EndpointView.Silence.REFUSED, "refused"));
+        }
+        var seen = scene.state();
+        var script = Commands.script((Plan) plan("replace member 10.0.1.2", seen), seen, Credentials.NONE);
+        var waits = script.orElseThrow()
+                .lines()
+                .filter(line -> line.contains("endpoint health"))
+                .toList();
+
+        assertThat(waits.getFirst()).contains("has 2").doesNotContain(":22379");
+        assertThat(waits)
+                .filteredOn(line -> line.contains("has 3"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains(":22379"));
+    }
+
+    private static Scene withoutSsh(Scene scene) {
+        return scene.host(1, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "no ssh", "Add it."));
+    }
+
+    private static ClusterState withSilentPort(ClusterState seen, int port) {
+        var evidence = seen.endpoints().getFirst().evidence();
+        var url = new Url("http", "10.0.1.1", port);
+        return withEndpoint(seen, new EndpointView.Silent(url, evidence, EndpointView.Silence.REFUSED, "refused"));
+    }
+
+    private static ClusterState withEndpoint(ClusterState seen, EndpointView view) {
+        return seen.with(
+                Stream.concat(seen.endpoints().stream(), Stream.of(view)).toList());
+    }
+
+    private static String printSteps(Runbook runbook, String command, Scene scene) {
+        var refusal = new RunbookCall(runbook, command, scene).refusal();
+        return refusal.why() + " " + refusal.remedy().textWithBlocks();
     }
 
     private static Scene onOneHost(String host, int... ports) {

@@ -3,12 +3,14 @@ package dev.quorate.runbooks.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -139,6 +142,25 @@ final class ManualProcedureTest {
     void an_etcd_without_learners_gets_no_commands_that_it_does_not_know() {
         var old = Scene.of(3).silent(2).version(1, "3.3.27").version(3, "3.3.27");
         assertThat(said(new ReplaceMember(), "replace member 10.0.1.2", old)).endsWith("for etcd 3.4 or newer.");
+    }
+
+    @Test
+    void an_etcd_with_a_configuration_file_gets_keys_and_no_variables() {
+        var launch = Vitals.NONE.withLaunch(Launch.of(List.of("/usr/bin/etcd", "--config-file", "/etc/etcd.yml")));
+        var exam = Examination.NONE.withEndpoints(Map.of(Scene.client(1), launch));
+        var text = print(List.of(
+                refusal(
+                        new RecoverCluster(),
+                        "recover cluster from 10.0.1.1",
+                        withoutQuorum().exam(exam)),
+                refusal(
+                        new ReplaceMember(),
+                        "replace member 10.0.1.2",
+                        Scene.of(3).silent(2).exam(exam))));
+
+        assertThat(text)
+                .contains("\n  force-new-cluster: true\n  snapshot-count: 1\n", "\n  initial-cluster-state: ")
+                .doesNotContain("ETCD_");
     }
 
     private static Scene withoutQuorum() {
