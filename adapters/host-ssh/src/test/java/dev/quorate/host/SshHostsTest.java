@@ -172,7 +172,6 @@ final class SshHostsTest {
         var whole = Fixtures.text("look-running.out");
         for (var odd : List.of(
                 whole.replace("\0wal\0", "\0wal\0A\0wal\0"),
-                "root\0yes\0" + "a\0b\0".repeat(1 << 20) + whole,
                 whole.replace("a{sv}", "Hello"),
                 whole.replace("\0end\0", "\0and\0"))) {
             host.behave(shell -> {
@@ -183,6 +182,16 @@ final class SshHostsTest {
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.OTHER);
             assertThat(unreached.why()).isEqualTo("I cannot parse the output of my script there");
         }
+    }
+
+    @Test
+    void an_answer_above_the_limit_is_refused_by_its_size() {
+        host.behave(shell -> {
+            shell.say("root\0yes\0" + "a\0b\0".repeat(1 << 20) + Fixtures.text("look-running.out"));
+            shell.exit(0);
+        });
+
+        assertThat(unreached().why()).isEqualTo("its settings and state take more than 512 KiB");
     }
 
     @Test
