@@ -255,7 +255,12 @@ final class SharedHostTest {
     @Test
     void a_shared_host_has_no_finding_beside_those_of_its_members() {
         var scene = onOneHost("10.0.1.1", 12_379, 22_379).silent(1).silent(2);
-        var seen = scene.host(1, host -> host.activeState = "inactive").state();
+        var seen = scene.host(1, host -> {
+                    host.activeState = "inactive";
+                    host.subState = "dead";
+                    host.mainPid = 0;
+                })
+                .state();
 
         assertThat(Findings.detect(seen)).noneMatch(finding -> finding.isOn(Scene.address(1)));
     }
