@@ -64,6 +64,9 @@ final class ByHandLabTest {
             isWhole(bot);
             assertThat(hasLock(number, unit)).isFalse();
 
+            // The bot sees a write that no snapshot has, so the last printed step has a loss to accept.
+            Lab.put("late", "written after the snapshot");
+            isWhole(bot);
             for (var host = 1; host <= 3; host++) {
                 losesDisk(host);
             }
