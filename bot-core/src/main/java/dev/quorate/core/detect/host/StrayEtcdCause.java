@@ -61,7 +61,7 @@ public final class StrayEtcdCause implements HostCause {
                 .isPresent();
         return "It serves as the member, but the unit does not restart it when it ends. "
                 + (canLoseIt
-                        ? "The other members keep the quorum while it is away, if none of them stops."
+                        ? "The other members keep the quorum while it is away, if they stay up and reach each other."
                         : "WARNING: Reads and writes fail from its end until the unit runs.");
     }
 
