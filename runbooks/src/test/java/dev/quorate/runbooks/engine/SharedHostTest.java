@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Finding;
@@ -133,6 +134,19 @@ final class SharedHostTest {
             assertThat(((Refusal) plan(command, seen)).text()).as(command).contains("Several members run on 10.0.1.1");
         }
         assertThat(plan("move leader to etcd2", seen)).isInstanceOf(Plan.class);
+    }
+
+    @Test
+    void a_runbook_that_plans_a_step_on_the_shared_host_is_refused_too() {
+        var apart = Scene.of(3).host(1, _ -> {}).leads(2).state();
+        var shared =
+                onOneHost("10.0.1.1", 12_379, 22_379, 32_379).host(1, _ -> {}).state();
+        var restart = (Plan) plan("restart member 10.0.1.1", apart);
+
+        assertThat(SharedHostGuard.refuseIfItNeedsSharedHost(restart, apart)).isSameAs(restart);
+        assertThat(SharedHostGuard.refuseIfItNeedsSharedHost(restart, shared))
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.text()).contains("Several members run on"));
     }
 
     @Test
