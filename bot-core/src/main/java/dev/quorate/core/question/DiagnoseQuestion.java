@@ -80,6 +80,19 @@ public record DiagnoseQuestion() implements Question {
         return diagnose(member, seen, planner, false);
     }
 
+    /// The only answer for somebody who has waited for the second sample. It says that the load was measured, unless a
+    /// cause has been found.
+    public Report answerAfterMeasuring(Optional<Target> member, ClusterState second, Planner planner) {
+        var report = answerOnce(member, second, planner);
+        if (!isCauseOpen(second, report.findings())) {
+            return report;
+        }
+        var rows = new ArrayList<>(report.rows());
+        var measured = LoadMeasurement.of(second).describe(second.name().value());
+        rows.add(rows.contains(Report.Row.GAP) ? rows.indexOf(Report.Row.GAP) : rows.size(), Report.Row.text(measured));
+        return report.withRows(rows);
+    }
+
     private static Report diagnose(Optional<Target> member, ClusterState seen, Planner planner, boolean samplesAgain) {
         var host = member.flatMap(target -> HostFinder.find(seen, target));
         var found = Findings.detectWithSnapshots(seen);

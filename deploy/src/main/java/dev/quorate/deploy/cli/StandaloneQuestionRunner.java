@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
@@ -67,7 +68,6 @@ record StandaloneQuestionRunner(
                     print(answer);
                 }
             }
-            all = answerFollowUps(observer, all);
             if (!call.watch() || streams.out().checkError()) {
                 return all.stream().allMatch(ClusterAnswer::isHealthy) ? ExitCode.GOOD : ExitCode.BAD;
             }
@@ -84,30 +84,19 @@ record StandaloneQuestionRunner(
                         new Purpose.ForAnswer(List.of(), new ClientsReader(cluster.etcd())::addTo),
                         question.details());
                 var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
+                var report = RebootWarning.answer(question, target, List.of(), seen, plannerFor(cluster));
+                if (!report.moreFollows() || !(question instanceof DiagnoseQuestion diagnosis)) {
+                    return new ClusterAnswer(cluster, seen, report);
+                }
+                // A chat gets a second message. Here the answer waits for the second sample, which `--watch` skips.
+                var last = call.watch() ? seen : observer.observe(cluster, new Purpose.SecondSample(seen));
+                var only = call.watch()
+                        ? diagnosis.answerOnce(target, last, plannerFor(cluster))
+                        : diagnosis.answerAfterMeasuring(target, last, plannerFor(cluster));
                 return new ClusterAnswer(
-                        cluster, seen, RebootWarning.answer(question, target, List.of(), seen, plannerFor(cluster)));
+                        cluster, last, RebootWarning.addTo(only, target.stream().toList(), last));
             });
         }
-    }
-
-    /// Takes the second sample only where the answer has announced it, so that a known cause ends the command at once.
-    private List<ClusterAnswer> answerFollowUps(Observer observer, List<ClusterAnswer> all)
-            throws InterruptedException {
-        if (call.watch()) {
-            return all;
-        }
-        var later = BatchRunner.mapThrottled(all, answer -> {
-            if (!answer.report().moreFollows()) {
-                return answer;
-            }
-            var cluster = answer.cluster();
-            var seen = observer.observe(cluster, new Purpose.SecondSample(answer.seen()));
-            var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
-            var report = question.followUp(target, answer.seen(), seen, plannerFor(cluster));
-            return new ClusterAnswer(cluster, seen, report.orElseThrow());
-        });
-        later.stream().filter(answer -> !all.contains(answer)).forEach(this::print);
-        return later;
     }
 
     private Planner plannerFor(ClusterReader cluster) {

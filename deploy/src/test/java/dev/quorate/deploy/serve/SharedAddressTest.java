@@ -61,6 +61,23 @@ final class SharedAddressTest {
     }
 
     @Test
+    void a_diagnosis_without_a_bot_concludes_once_also_if_it_measures_twice() {
+        try (var cluster = RealCluster.start(3)) {
+            assertThat(diagnose(labelOf(cluster, 0)))
+                    .containsOnlyOnce("3 of 3 members")
+                    .containsOnlyOnce("I measured the disks")
+                    .doesNotContain("I am measuring");
+
+            cluster.killMember(1);
+
+            assertThat(diagnose(labelOf(cluster, 0)))
+                    .containsOnlyOnce("2 of 3 members")
+                    .containsOnlyOnce(labelOf(cluster, 1) + " is down")
+                    .doesNotContain("I am measuring");
+        }
+    }
+
+    @Test
     void plans_that_need_only_the_api_change_the_member_that_was_named() {
         try (var cluster = RealCluster.start(3);
                 var bot = startBot(cluster)) {
