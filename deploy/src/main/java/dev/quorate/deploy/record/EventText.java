@@ -98,11 +98,16 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         return account.isEmpty() ? person : person + " (" + account + ")";
     }
 
+    static String nameClusterUnlessInTitle(Plan plan) {
+        var cluster = plan.ask().cluster().value();
+        return List.of(plan.title().split(" ", -1)).contains(cluster) ? "" : " in " + cluster;
+    }
+
     private String describeProposal(Request request) {
         var ask = plan.ask();
         var accounts = request.origin().accounts();
         return describePerson(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst()) + " asked for plan "
-                + plan.digest().brief() + " in " + ask.cluster() + ": "
+                + plan.digest().brief() + nameClusterUnlessInTitle(plan) + ": "
                 + plan.title() + ", " + plan.steps().size() + " steps, "
                 + plan.risk().word()
                 + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; "

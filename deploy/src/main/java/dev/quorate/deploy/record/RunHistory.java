@@ -62,8 +62,8 @@ public final class RunHistory {
     public List<String> toLines() {
         var last = events.getLast();
         var lines = new ArrayList<String>();
-        lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
-                + plan.ask().cluster() + " - " + last.now().stateLabel());
+        lines.add("run " + last.entry().run() + " - " + plan.title() + EventText.nameClusterUnlessInTitle(plan) + " - "
+                + last.now().stateLabel());
         lines.add("plan " + plan.digest().hex());
         PlanPlainText.of(plan).lines().map(TextEscaper::escapeLine).forEach(lines::add);
         lines.add("");

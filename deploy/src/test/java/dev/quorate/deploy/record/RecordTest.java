@@ -2,6 +2,7 @@ package dev.quorate.deploy.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -61,6 +62,25 @@ final class RecordTest {
         assertThat(String.join("\n", story.subList(story.indexOf("") + 1, story.size()))
                         .replace(brief, "DIGEST"))
                 .isEqualTo(ExpectedOutput.SHOW);
+    }
+
+    @Test
+    void a_title_that_names_the_cluster_is_not_followed_by_it_again() {
+        var plan = RecordedRun.PLAN;
+        var named = new Plan(
+                "restore keys /app in prod-eu",
+                plan.ask(),
+                plan.clusterId(),
+                plan.versions(),
+                plan.observedAt(),
+                plan.fingerprint(),
+                plan.start(),
+                plan.focus(),
+                plan.typedRemarks(),
+                plan.steps());
+
+        assertThat(EventText.nameClusterUnlessInTitle(named)).isEmpty();
+        assertThat(EventText.nameClusterUnlessInTitle(plan)).isEqualTo(" in prod-eu");
     }
 
     @Test
