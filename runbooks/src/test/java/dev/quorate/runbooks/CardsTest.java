@@ -195,7 +195,7 @@ class CardsTest {
         PlanText.assertRiskIsInItsPlace(plan);
         runbooks.add(plan.ask().runbook());
         cards.add("=== " + name + "\n" + card);
-        var explanation = new PlanExplanation(plan, Scene.of(3).state());
+        var explanation = new PlanExplanation(plan, Scene.of(3).state(), false);
         var rows = PlanExplanation.TOPICS.stream().flatMap(topic -> explanation.rowsOn(topic).stream());
         explanations.add("=== " + name + "\n" + Report.of(rows.toList()).text());
     }

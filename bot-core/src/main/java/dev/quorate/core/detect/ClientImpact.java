@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// What Patroni and Kubernetes do while etcd is interrupted. Cards, outages and answers all take their words from here.
@@ -24,6 +25,10 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
     public static final String PATRONI_RESTART = "If Patroni uses an etcd password, restart Patroni after the restore.";
 
     private static final int MAX_NAMED_SCOPES = 3;
+
+    private static final Pattern CLIENT_WORDS = Pattern.compile(
+            "patroni|postgres|\\bpg|\\bdcs|primary|fail ?over|read.only|kube|k[38]s|\\bpods?\\b|api ?server|\\bclients",
+            Pattern.CASE_INSENSITIVE);
 
     public enum Interruption {
         NONE,
@@ -81,6 +86,16 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
                 seen.lineage().clients(),
                 canPause ? Interruption.PLANNED_OUTAGE : Interruption.OUTAGE,
                 Rollback.TO_BACKUP);
+    }
+
+    /// Whether a question is about these programs, and not only about etcd.
+    public static boolean areNamedIn(String question) {
+        return CLIENT_WORDS.matcher(question).find();
+    }
+
+    /// Whether all there is to say is that programs which may not even use the cluster keep working.
+    public boolean isMoot() {
+        return clients.isUnknown() && (interruption == Interruption.NONE || interruption == Interruption.SOME_MEMBERS);
     }
 
     /// Returns one remark for each program that is known to use the cluster.

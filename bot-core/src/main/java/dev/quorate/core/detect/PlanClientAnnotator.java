@@ -33,14 +33,15 @@ public record PlanClientAnnotator(Plan plan, ClusterState seen) {
     }
 
     /// For somebody who asks, also about a plan that has no card yet, or whose clients are not known.
-    public List<String> describe() {
+    public List<String> describe(boolean namesClients) {
         var remarks = annotate().typedRemarks();
         var rows = Stream.of(Remark.Kind.PATRONI, Remark.Kind.KUBERNETES)
                 .flatMap(remarks::ofKind)
                 .map(Remark::text)
                 .toList();
-        return rows.isEmpty() && !leavesMembersAlone()
-                ? List.of(new ClientImpact(Clients.UNKNOWN, findInterruption(), findRollback()).describe())
+        var guess = new ClientImpact(Clients.UNKNOWN, findInterruption(), findRollback());
+        return rows.isEmpty() && !leavesMembersAlone() && (namesClients || !guess.isMoot())
+                ? List.of(guess.describe())
                 : rows;
     }
 

@@ -71,7 +71,9 @@ public record InquiryHandler(
         clusterQuestions.answer(
                 incoming,
                 new ParsedCommand.ClusterQuestion(
-                        new SituationQuestion(inquiry, past), inquiry.cluster(), Optional.empty()),
+                        new SituationQuestion(inquiry, past, ClientImpact.areNamedIn(incoming.text())),
+                        inquiry.cluster(),
+                        Optional.empty()),
                 inquiry.members());
     }
 
@@ -132,7 +134,8 @@ public record InquiryHandler(
         var seen = clusterQuestions.observeHealth(cluster, found.plan().focus());
         // A run goes on while the cluster is observed.
         var run = recorder.progress(found.run());
-        var explanation = new RunExplanation(run, seen, botQuestions.describeApprovers(incoming, run));
+        var explanation = new RunExplanation(
+                run, seen, botQuestions.describeApprovers(incoming, run), ClientImpact.areNamedIn(incoming.text()));
         var rows = new ArrayList<Report.Row>();
         var next = new ArrayList<>(inquiry.guess().alternatives());
         var topic = inquiry.topic() == Topic.RESTORE ? Topic.DATA : inquiry.topic();

@@ -50,7 +50,9 @@ import java.util.stream.Stream;
 /// gets the state in one line and its own paragraph, from the advised repair or from the last incident.
 ///
 /// - `past`: the newest incident or repair, if it is recent enough for this topic
-record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past) implements Question {
+/// - `namesClients`: whether the question names programs that use etcd
+record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past, boolean namesClients)
+        implements Question {
     /// Keeps the answer about a milder repair from passing for one about a restore.
     static final String RESTORE_CAUTION = "A restore stops the cluster, and loses every write since its snapshot.";
 
@@ -237,7 +239,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 if (inquiry.isAboutRestore()) {
                     rows.add(Report.Row.text(ClientImpact.ofRestore(seen).describe()));
                 } else if (inquiry.guess().mentionedPlan().isEmpty()) {
-                    rows.add(Report.Row.text(urgency.describeClients()));
+                    rows.addAll(urgency.describeClients(namesClients));
                 }
             }
             case DURATION -> describeBeginning(seen).map(Report.Row::text).ifPresent(rows::add);
@@ -289,7 +291,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         advisor.findPlan(command)
                 .ifPresent(plan -> rows.addAll(
                         inquiry.steps().isEmpty()
-                                ? new PlanExplanation(plan, seen).rowsOn(inquiry.topic())
+                                ? new PlanExplanation(plan, seen, namesClients).rowsOn(inquiry.topic())
                                 : describeSteps(plan, seen)));
         if (!rows.isEmpty()) {
             rows.addFirst(Report.Row.text("This is what " + command + " would mean."));
@@ -309,7 +311,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         episode.lastRun().map(RunProgress::plan).ifPresent(plan -> {
             rows.addAll(describeSteps(plan, seen));
             if (inquiry.topic() == Topic.STEPS) {
-                rows.addAll(new PlanExplanation(plan, seen).rowsOn(Topic.STEPS));
+                rows.addAll(new PlanExplanation(plan, seen, false).rowsOn(Topic.STEPS));
             } else if (inquiry.topic() == Topic.CLIENTS) {
                 // After a rebuild, that is where the clients to restart are named.
                 rows.add(Report.Row.text(episode.recap().toLine(Recap.Part.LEFT_TO_DO)));

@@ -1,18 +1,20 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.PodNames;
-import dev.quorate.core.plan.Remark;
+import dev.quorate.core.notice.Sentences;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// A labeled line of a card. A phase has one part for each step; every other row has one part.
+/// A labeled line of a card. A phase has one part for each step; every other row has one part. A row without a label
+/// continues the one above it.
 ///
 /// - `isWarning`: the row quotes a warning of the plan. It is never shortened: it is shown, or counted as not shown
-/// - `quotes`: the other remarks that the row shows in full, each with the position at which it ends
-public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Remark, Integer> quotes) {
+/// - `quotes`: the sentences that the row shows in full, each with the position up to which the row must stay uncut
+public record CardRow(String label, List<Line> parts, boolean isWarning, Map<String, Integer> quotes) {
     /// What a shortened line ends with takes at most this many characters.
     private static final int CUT_MARK_LENGTH = 6;
 
@@ -26,7 +28,30 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Rem
     }
 
     static CardRow ofWarning(String label, String words) {
-        return new CardRow(label, List.of(Line.fromProse(words)), true, Map.of());
+        var row = ofProse(label, words);
+        return new CardRow(label, row.parts(), true, row.quotes());
+    }
+
+    static CardRow ofProse(String label, String words) {
+        return of(label, Line.fromProse(words), words);
+    }
+
+    /// Returns a row whose text begins with `words`. No note repeats their sentences, unless they are cut.
+    static CardRow of(String label, Line text, String words) {
+        var end = Math.min(text.length(), words.length());
+        var quotes = Sentences.split(words).distinct().collect(Collectors.toMap(sentence -> sentence, _ -> end));
+        return new CardRow(label, List.of(text), false, quotes);
+    }
+
+    /// Returns the rows with each label only on the first of its neighbors. The others continue that row.
+    static List<CardRow> labelOnce(List<CardRow> rows) {
+        return IntStream.range(0, rows.size())
+                .mapToObj(at -> {
+                    var row = rows.get(at);
+                    var continues = at > 0 && rows.get(at - 1).label.equals(row.label);
+                    return continues ? new CardRow("", row.parts, row.isWarning, row.quotes) : row;
+                })
+                .toList();
     }
 
     CardRow(String label, Line text) {
@@ -35,27 +60,14 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Rem
 
     /// Returns the row for a chat without columns.
     public Line toLine() {
-        return Line.bold(label + ":").and(" ").and(joinParts(CardSymbols.SEPARATOR));
+        var start = label.isEmpty() ? Line.of("\u2022") : Line.bold(label + ":");
+        return start.and(" ").and(joinParts(CardSymbols.SEPARATOR));
     }
 
     Line joinParts(String between) {
         return parts.stream()
                 .reduce((left, right) -> left.and(between).and(right))
                 .orElseThrow();
-    }
-
-    /// Returns this row, marked as showing these remarks. They count as shown only while the row is whole.
-    CardRow quoting(List<Remark> remarks) {
-        return quoting(remarks, joinParts(CardSymbols.SEPARATOR).length());
-    }
-
-    /// The same for remarks that end at this position.
-    CardRow quoting(List<Remark> remarks, int end) {
-        return new CardRow(
-                label,
-                parts,
-                isWarning,
-                remarks.stream().distinct().collect(Collectors.toMap(remark -> remark, _ -> end)));
     }
 
     CardRow withPodNames(PodNames names) {

@@ -2,9 +2,9 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.PodNames;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
 record CardSummaryRows(Card card) {
@@ -29,6 +30,9 @@ record CardSummaryRows(Card card) {
             Remark.Kind.READY,
             Remark.Kind.PROVEN,
             Remark.Kind.DETAIL,
+            Remark.Kind.REMINDER,
+            Remark.Kind.SAVES_FIRST,
+            Remark.Kind.KEEPS_ALL_WRITES,
             Remark.Kind.ADVISED,
             Remark.Kind.POD_NAMES,
             Remark.Kind.MEMBER_NAME);
@@ -99,61 +103,74 @@ record CardSummaryRows(Card card) {
     private List<CardRow> rowsWhileWaiting() {
         var rows = new ArrayList<CardRow>();
         plan().typedRemarks()
-                .ofKind(Remark.Kind.DENIED)
-                .forEach(denial ->
-                        rows.add(new CardRow("Denied before", Line.of(denial.words())).quoting(List.of(denial))));
-        findRemark(Remark.Kind.MILDER)
-                .ifPresent(cure ->
-                        rows.add(new CardRow("Milder cure", Line.fromProse(cure.words())).quoting(List.of(cure))));
-        findRemark(Remark.Kind.KEYS)
-                .ifPresent(keys -> rows.add(new CardRow("Keys", Line.fromProse(keys.words())).quoting(List.of(keys))));
+                .wordsOfKind(Remark.Kind.DENIED)
+                .forEach(denial -> rows.add(CardRow.of("Denied before", Line.of(denial), denial)));
+        rows.addAll(remarkRows("Milder cure", Remark.Kind.MILDER));
+        rows.addAll(remarkRows("Keys", Remark.Kind.KEYS));
         rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
-        clientRow("Patroni", Remark.Kind.PATRONI).ifPresent(rows::add);
-        clientRow("Kubernetes", Remark.Kind.KUBERNETES).ifPresent(rows::add);
-        plan().typedRemarks()
-                .ofKind(Remark.Kind.UNTESTED)
-                .forEach(gap -> rows.add(new CardRow("Untested", Line.fromProse(gap.words())).quoting(List.of(gap))));
+        rows.addAll(remarkRows("Patroni", Remark.Kind.PATRONI));
+        rows.addAll(remarkRows("Kubernetes", Remark.Kind.KUBERNETES));
+        rows.addAll(remarkRows("Untested", Remark.Kind.UNTESTED));
         rows.addAll(voteRows());
         return rows;
     }
 
-    private Optional<CardRow> clientRow(String label, Remark.Kind kind) {
-        return findRemark(kind)
-                .map(remark -> new CardRow(label, Line.fromProse(remark.words())).quoting(List.of(remark)));
-    }
-
-    /// Returns the remarks that go below the steps: those that can change the decision, and are not in these rows.
-    List<Line> notesBelow(List<CardRow> facts) {
-        var shown =
-                facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
-        var loss = new DataLossText(plan());
-        var showsLoss = facts.stream().anyMatch(row -> row.label().equals(DATA_LOSS_LABEL));
-        return plan().typedRemarks().all().stream()
-                .filter(remark -> !remark.isWarning() && !shown.contains(remark))
-                .filter(remark -> !NEVER_IN_NOTES.contains(remark.kind()))
-                .filter(remark -> shown.stream().noneMatch(cause -> explains(cause, remark)))
-                .map(remark -> Line.fromProse(showsLoss ? loss.withoutRecoveryLoss(remark.text()) : remark.text()))
+    private List<CardRow> remarkRows(String label, Remark.Kind kind) {
+        return plan().typedRemarks()
+                .wordsOfKind(kind)
+                .map(words -> CardRow.ofProse(label, words))
                 .toList();
     }
 
-    /// A runbook says that its member is down. A cause that names the member's host also says why.
-    private static boolean explains(Remark cause, Remark note) {
+    /// Returns the remarks that go below the steps: those that can change the decision, without the sentences that
+    /// these rows have.
+    List<Line> notesBelow(List<CardRow> facts) {
+        var said = facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
+        var notes = new ArrayList<List<String>>();
+        for (var remark : plan().typedRemarks().all()) {
+            var unsaid = new ArrayList<>(Sentences.split(remark.words()).toList());
+            unsaid.removeAll(said);
+            if (remark.isWarning()
+                    || NEVER_IN_NOTES.contains(remark.kind())
+                    || isExplainedByCause(remark)
+                    || unsaid.isEmpty()) {
+                continue;
+            }
+            unsaid.set(0, remark.label() + unsaid.getFirst());
+            if (!notes.isEmpty() && differOnlyInFirstSentence(notes.getLast(), unsaid)) {
+                unsaid.set(0, notes.removeLast().getFirst() + " " + unsaid.getFirst());
+            }
+            notes.add(unsaid);
+        }
+        return notes.stream()
+                .distinct()
+                .map(note -> Line.fromProse(String.join(" ", note)))
+                .toList();
+    }
+
+    /// Such notes say the same of several hosts, so they become one.
+    private static boolean differOnlyInFirstSentence(List<String> one, List<String> other) {
+        return one.size() > 1
+                && !one.equals(other)
+                && one.subList(1, one.size()).equals(other.subList(1, other.size()));
+    }
+
+    /// A runbook says what is wrong with its member. A cause or a milder cure that names the host says it better.
+    private boolean isExplainedByCause(Remark note) {
         return note.kind() == Remark.Kind.MEMBER_DOWN
-                && (cause.kind() == Remark.Kind.CAUSE || cause.kind() == Remark.Kind.MILDER)
-                && note.host()
-                        .filter(List.of(cause.words().split(" ", -1))::contains)
-                        .isPresent();
+                && Stream.of(Remark.Kind.CAUSE, Remark.Kind.MILDER)
+                        .flatMap(plan().typedRemarks()::wordsOfKind)
+                        .flatMap(words -> Stream.of(words.split(" ", -1)))
+                        .anyMatch(word -> note.host().equals(Optional.of(word)));
     }
 
     /// A loss that only a warning knows of is told in the words of that warning.
     private List<CardRow> announcedLossRows() {
         var rows = new ArrayList<CardRow>();
         if (new PlanRiskText(plan()).losesDataBySteps()) {
-            var revisions = plan().typedRemarks().ofKind(Remark.Kind.REVISIONS).toList();
-            var quoted = plan().survivor().isEmpty() ? revisions : List.<Remark>of();
-            lossRow("will be").ifPresent(row -> rows.add(row.quoting(quoted)));
+            lossRow("will be").ifPresent(rows::add);
         }
         rows.addAll(warningRows(DATA_LOSS_LABEL, KINDS_OF_LOSS::contains));
         return rows;
@@ -161,8 +178,7 @@ record CardSummaryRows(Card card) {
 
     private List<CardRow> riskRows() {
         var after = CardSymbols.drawMembers(plan().membersAfter(plan().steps().size()));
-        var summary = new CardRow(RISK_LABEL, Line.fromProse(new PlanRiskText(plan()).describeRisk()))
-                .quoting(findRemark(Remark.Kind.DEPENDENTS).stream().toList());
+        var summary = CardRow.ofProse(RISK_LABEL, new PlanRiskText(plan()).describeRisk());
         var rows = new ArrayList<>(riskRowsAround(summary));
         var now = HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
                 .orElseGet(() -> CardSymbols.drawMembers(plan().start()));
@@ -256,20 +272,27 @@ record CardSummaryRows(Card card) {
     }
 
     private Optional<CardRow> lossRow(String verb) {
-        return new PlanRiskText(plan()).describeLoss(verb).map(loss -> new CardRow(DATA_LOSS_LABEL, Line.of(loss)));
+        return new PlanRiskText(plan())
+                .describeLoss(verb)
+                .map(loss -> CardRow.of(DATA_LOSS_LABEL, Line.of(loss), loss));
     }
 
+    /// A missing reason is mentioned only while somebody has to give one.
     private CardRow reasonRow(Optional<Remark> cause) {
         var asker = card.request().asker();
         var advised = findRemark(Remark.Kind.ADVISED);
-        var lead = cause.or(() -> advised)
-                .map(Remark::words)
-                .map(text -> text + (text.endsWith(".") ? " " : ". "))
-                .orElse("");
-        var reason = plan().ask().reason().map(why -> asker + ": \"" + why + "\"");
-        var withoutReason = asker + (advised.isPresent() ? " asked for a repair that I suggest." : " gave no reason.");
-        return new CardRow("Why", Line.fromProse(lead).and(reason.orElse(withoutReason)))
-                .quoting(cause.stream().toList(), Line.fromProse(lead.strip()).length());
+        var lead = cause.or(() -> advised).map(Remark::words).orElse("");
+        var isWanted = card.state() == RunState.WAITING && CardButtons.needsReason(card);
+        var reason = plan().ask().reason();
+        if (lead.isEmpty() && reason.isEmpty() && !isWanted) {
+            return new CardRow("Asked by", Line.of(asker));
+        }
+        var withoutReason = advised.isPresent()
+                ? " asked for a repair that I suggest."
+                : " asked for this plan." + (isWanted ? " To approve it, you must give a reason." : "");
+        var text = Line.fromProse(lead.isEmpty() ? "" : Sentences.withFullStop(lead) + " ")
+                .and(asker + reason.map(why -> ": \"" + why + "\"").orElse(withoutReason));
+        return CardRow.of("Why", text, lead);
     }
 
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'

@@ -46,8 +46,8 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     private record DetailRow(CardRow row, List<Integer> steps) {}
 
     public CardView {
-        facts = List.copyOf(facts);
-        details = List.copyOf(details);
+        facts = CardRow.labelOnce(facts);
+        details = CardRow.labelOnce(details);
     }
 
     /// Returns the whole card, with the members only by their addresses.
@@ -96,7 +96,8 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     public static List<Line> riskLines(Card card, SizeLimits limits) {
         var rows = shortenToFit(new CardSummaryRows(card).lossAndRiskRows(), limits);
         var kept = dropExcessWarnings(rows, limits, limits.all() - HIDDEN_WARNINGS_CHARS);
-        var lines = new ArrayList<>(kept.stream().map(CardRow::toLine).toList());
+        var lines = new ArrayList<>(
+                CardRow.labelOnce(kept).stream().map(CardRow::toLine).toList());
         var hidden = rows.size() - kept.size();
         if (hidden > 0) {
             lines.add(Line.bold(Amounts.count(hidden, "warning") + Amounts.plural(hidden, " is", " are")

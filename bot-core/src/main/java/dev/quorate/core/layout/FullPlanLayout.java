@@ -52,8 +52,9 @@ public final class FullPlanLayout {
 
     /// Like `splitIntoMessages`, for readers who have no card. It begins with the reason, the risk and the warnings.
     public static List<String> splitWithSummary(Card card, int most) {
-        var summary = new CardSummaryRows(card)
-                .rows().stream().map(row -> row.toLine().toPlainText() + "\n").collect(Collectors.joining());
+        var summary = CardRow.labelOnce(new CardSummaryRows(card).rows()).stream()
+                .map(row -> row.toLine().toPlainText() + "\n")
+                .collect(Collectors.joining());
         return split(card, summary + "\n" + toAttachment(card).text(), most);
     }
 

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 /// the steps, so every runbook and every stored plan has it.
 ///
 /// - `seen`: a new observation, for the size of the database
-public record PlanExplanation(Plan plan, ClusterState seen) {
+/// - `namesClients`: whether the question names programs that use etcd
+public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients) {
     /// In the order in which they are shown.
     public static final List<Topic> TOPICS = List.of(
             Topic.HOSTS,
@@ -167,8 +168,8 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             sentences.add("A client that reads or watches from an older revision gets an error, and must start anew.");
         }
         risk.describeDependents().ifPresent(sentences::add);
-        sentences.addAll(new PlanClientAnnotator(plan, seen).describe());
-        plan.typedRemarks().ofKind(Remark.Kind.AFTERWARDS).map(Remark::text).forEach(sentences::add);
+        sentences.addAll(new PlanClientAnnotator(plan, seen).describe(namesClients));
+        plan.typedRemarks().forAfterwards().map(Remark::text).forEach(sentences::add);
         return sentences;
     }
 

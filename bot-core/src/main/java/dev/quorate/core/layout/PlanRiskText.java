@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
 record PlanRiskText(Plan plan) {
     private static final int MAX_HOSTS = 3;
+    private static final String NO_LIMIT = "No step is a point of no return.";
 
     /// Whether the steps show that data is given up. Any other loss is known only from a warning.
     boolean losesDataBySteps() {
@@ -35,17 +37,18 @@ record PlanRiskText(Plan plan) {
     /// Returns everything else that an approver risks, the worst first.
     String describeRisk() {
         var isDown = plan.steps().stream().anyMatch(plan::causesOutage) && plan.risk() != Risk.DISASTER;
-        return Stream.of(
+        var risks = Stream.of(
                         isDown ? describeOutage("The cluster is down") : Optional.<String>empty(),
                         describeKeptData(),
                         describeStopOfServing(),
-                        Optional.of(describeIrreversible()),
+                        Optional.of(describeIrreversible()).filter(Predicate.not(NO_LIMIT::equals)),
                         isDown ? Optional.<String>empty() : describeOutage(),
                         describePauses(),
                         describeFragileSteps(),
                         describeDependents())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
+        return risks.isEmpty() ? NO_LIMIT : risks;
     }
 
     /// Says which steps cannot be undone, and after which other steps `abort` goes no further back.
@@ -55,7 +58,7 @@ record PlanRiskText(Plan plan) {
         }
         var sentences = Stream.concat(describeIrreversibleSteps().stream(), describeAbortLimits().stream())
                 .collect(Collectors.joining(" "));
-        return sentences.isEmpty() ? "No step is a point of no return." : sentences;
+        return sentences.isEmpty() ? NO_LIMIT : sentences;
     }
 
     private Optional<String> describeIrreversibleSteps() {

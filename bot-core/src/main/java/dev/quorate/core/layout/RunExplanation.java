@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 ///
 /// - `seen`: a new observation with the plan's hosts
 /// - `approvers`: a sentence on who can approve it now
-public record RunExplanation(RunProgress run, ClusterState seen, String approvers) {
+/// - `namesClients`: whether the question names programs that use etcd
+public record RunExplanation(RunProgress run, ClusterState seen, String approvers, boolean namesClients) {
     public List<Report.Row> rows(Topic topic) {
         var drift = describeDrift();
         var isOverview = topic == Topic.PLAN || topic == Topic.ALL;
@@ -100,7 +101,7 @@ public record RunExplanation(RunProgress run, ClusterState seen, String approver
         if (topic == Topic.APPROVAL) {
             return List.of(Report.Row.text(describeDecision()));
         }
-        var rows = new ArrayList<>(new PlanExplanation(run.plan(), seen).rowsOn(topic));
+        var rows = new ArrayList<>(new PlanExplanation(run.plan(), seen, namesClients).rowsOn(topic));
         if (topic == Topic.UNDO && run.state().isUnderWay()) {
             var now = run.choices().isEmpty()
                     ? " Your message does not stop it. To do that, say `stop "

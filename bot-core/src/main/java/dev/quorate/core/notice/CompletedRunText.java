@@ -103,7 +103,7 @@ public final class CompletedRunText {
 
     private static Stream<String> findFollowUps(Plan plan) {
         var remarks = plan.typedRemarks();
-        var work = new ArrayList<>(remarks.wordsOfKind(Remark.Kind.AFTERWARDS).toList());
+        var work = new ArrayList<>(remarks.forAfterwards().map(Remark::words).toList());
         var isRebuilt = plan.makesItAnew() || plan.survivor().isPresent();
         if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {
             work.add("Restart " + ClientImpact.KUBERNETES_RESTARTS + ".");

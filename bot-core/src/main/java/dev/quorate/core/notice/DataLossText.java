@@ -1,26 +1,15 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The data that a plan gives up, for its card and for the post-mortem.
 public record DataLossText(Plan plan) {
-    private static final Pattern FILE_TIME_PATTERN = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
-    private static final DateTimeFormatter FILE_TIME_FORMAT =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
-
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     public Optional<String> describe(String verb) {
         var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
@@ -33,7 +22,7 @@ public record DataLossText(Plan plan) {
                     .wordsOfKind(Remark.Kind.MOMENT)
                     .findFirst()
                     .map(moment -> moment + " All later writes")
-                    .orElseGet(() -> "All writes since the snapshot" + describeSnapshotAge());
+                    .orElse("All writes since the snapshot");
             return Optional.of(
                     writes + " and any v2 data " + verb + " lost." + revisions.collect(Collectors.joining()));
         }
@@ -63,25 +52,11 @@ public record DataLossText(Plan plan) {
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
                 || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
-        return describeUnreplicatedWrites(host, verb) + "That includes "
+        return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
                         ? "everything that clients wrote to the other members after those members lost their data."
                         : "acknowledged writes.")
                 + (keepsLog ? "" : " The last writes in the write-ahead log of " + host + " may be lost too.");
-    }
-
-    private static String describeUnreplicatedWrites(String host, String verb) {
-        return "Writes that never reached " + host + " " + verb + " lost. ";
-    }
-
-    /// Returns a remark without the sentence with which `describe` begins. A recovery's remark begins with it
-    /// too, and is covered by the plan's digest as one text.
-    public String withoutRecoveryLoss(String remark) {
-        if (plan.survivor().isEmpty() || !plan.hostsBySplitSide().isEmpty()) {
-            return remark;
-        }
-        var loss = describeUnreplicatedWrites(plan.survivor().orElseThrow().value(), "will be");
-        return remark.startsWith(loss) ? remark.substring(loss.length()) : remark;
     }
 
     /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
@@ -91,24 +66,5 @@ public record DataLossText(Plan plan) {
                 .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
                 .findFirst()
                 .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
-    }
-
-    /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
-    private String describeSnapshotAge() {
-        return plan.actions(Action.SendSnapshot.class)
-                .findFirst()
-                .flatMap(send -> parseTimestamp(send.fileName()))
-                .filter(plan.observedAt()::isAfter)
-                .map(at -> " (about " + Amounts.roughly(Duration.between(at, plan.observedAt())) + " old)")
-                .orElse("");
-    }
-
-    private static Optional<Instant> parseTimestamp(String fileName) {
-        var stamp = FILE_TIME_PATTERN.matcher(fileName);
-        try {
-            return stamp.find() ? Optional.of(FILE_TIME_FORMAT.parse(stamp.group(1), Instant::from)) : Optional.empty();
-        } catch (DateTimeException _) {
-            return Optional.empty();
-        }
     }
 }

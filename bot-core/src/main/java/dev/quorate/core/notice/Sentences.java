@@ -13,6 +13,11 @@ public final class Sentences {
         return text.endsWith(".") || text.endsWith("!") || text.endsWith("?") ? text : text + ".";
     }
 
+    /// Splits a text after each full stop. Joining the parts with spaces gives the text back.
+    public static Stream<String> split(String text) {
+        return Stream.of(text.split("(?<=\\.) ")).filter(sentence -> !sentence.isEmpty());
+    }
+
     /// Gives each part that says something a line of its own.
     public static String joinLines(String... parts) {
         return Stream.of(parts)

@@ -37,15 +37,15 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         DELETED_KEYS(WARNING_LABEL),
         /// The member on `host` leaves with writes of its own. The card shows that as data loss.
         LOSES_WRITES(WARNING_LABEL),
-        /// A recovery discards nothing of the log on `host`.
+        /// A recovery discards nothing of the log on `host`. Without this remark, the card warns of that loss.
         KEEPS_ALL_WRITES(""),
-        /// The member on `host` is down. The card leaves it out if the cause says so already.
+        /// What is wrong with the member on `host`. The card leaves it out if the cause names that host.
         MEMBER_DOWN(""),
-        /// It compares a cluster that serves with the snapshot, and is shown with the data loss.
+        /// It says how much a restore gives up, and is shown with the data loss.
         REVISIONS(""),
         /// The moment that a restore from the change log goes back to. The card's data loss begins with it.
         MOMENT(""),
-        /// It is about a snapshot that the plan can do without.
+        /// It is about a snapshot that the plan can do without. The card shows only the step.
         SAVES_FIRST(""),
         /// Writes from an aborted recovery lie set aside. It is repeated when the run ends.
         STRANDED_WRITES(""),
@@ -72,7 +72,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// A recovery starts from a backup of etcd 2, whose new cluster id takes over from the present one.
         FROM_BACKUP(WARNING_LABEL),
         /// The keys of the finished run can be reverted. Its result then has the command.
-        REVERTIBLE("");
+        REVERTIBLE(""),
+        /// Like `AFTERWARDS`, but it cannot change the decision, so the card leaves it out.
+        REMINDER("Afterwards: ");
 
         private final String label;
 

@@ -24,6 +24,11 @@ public record Remarks(List<Remark> all) {
         return ofKind(kind).map(Remark::words);
     }
 
+    /// Returns what a person has to do or to know when the run is done.
+    public Stream<Remark> forAfterwards() {
+        return all.stream().filter(one -> one.kind() == Remark.Kind.AFTERWARDS || one.kind() == Remark.Kind.REMINDER);
+    }
+
     public boolean has(Remark.Kind kind) {
         return ofKind(kind).findAny().isPresent();
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
@@ -12,6 +13,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Readiness.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +82,7 @@ public final class Trial {
             Map<Probe, Probe.Result> results, Optional<Probe.Result> rights, Optional<Snapshot> damaged) {
         var obstacles = new ArrayList<Obstacle>();
         var tried = new ArrayList<String>();
-        var untried = new ArrayList<String>();
+        var untriedKinds = new LinkedHashMap<String, Set<String>>();
         if (rights.orElse(null) instanceof Probe.Result.Unmet(var why)) {
             obstacles.add(new Obstacle(
                     "etcd does not let me change its members: " + why + ".",
@@ -98,14 +100,18 @@ public final class Trial {
                 case Probe.Result.Unmet(var why) ->
                     obstacles.add(new Obstacle("On " + host + ", " + why + ".", ProbeText.describeCure(probe)));
                 case Probe.Result.Untried(var why) ->
-                    untried.add(
-                            "I could not check " + ProbeText.describeKind(probe) + " on " + host + ": " + why + ".");
+                    untriedKinds
+                            .computeIfAbsent(" on " + host + ": " + why + ".", _ -> new LinkedHashSet<>())
+                            .add(ProbeText.describeKind(probe));
                 case Probe.Result.Unreached(var why) ->
                     obstacles.add(new Obstacle(
                             "I cannot run commands on " + host + ": " + why + ".",
                             "Make SSH and sudo work on " + host + "."));
             }
         }
+        var untried = new ArrayList<String>();
+        untriedKinds.forEach(
+                (rest, kinds) -> untried.add("I could not check " + Amounts.list(List.copyOf(kinds)) + rest));
         needs.forEach(need -> checkInObservation(need).ifPresent(obstacles::add));
         if (!results.isEmpty()) {
             tried.sort(null);

@@ -105,16 +105,14 @@ final class StatefulSetGuard {
                 .filter(step -> step.action().as(Action.CommitLog.class).isEmpty());
         var remarks = plan.typedRemarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
         var byHand = plan.with(steps.toList()).with(new Remarks(remarks.toList()));
-        var loss = new DataLossText(byHand);
+
         var words = new StringJoiner(" ");
-        loss.describe("will be").ifPresent(words::add);
+        new DataLossText(byHand).describe("will be").ifPresent(words::add);
         if (byHand.steps().size() < plan.steps().size()) {
             words.add("With the Role I would keep those, which no tool of etcd can do.");
         }
 
-        byHand.typedRemarks().all().stream()
-                .filter(Remark::isWarning)
-                .forEach(warning -> words.add(loss.withoutRecoveryLoss(warning.words())));
+        byHand.typedRemarks().all().stream().filter(Remark::isWarning).forEach(warning -> words.add(warning.words()));
         return words.toString();
     }
 

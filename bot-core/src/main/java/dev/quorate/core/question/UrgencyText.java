@@ -73,8 +73,9 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
     }
 
     /// What this means for the programs that use etcd, for somebody who asks about them.
-    public String describeClients() {
-        return assessImpact().describe();
+    public List<Report.Row> describeClients(boolean namesClients) {
+        var impact = assessImpact();
+        return impact.isMoot() && !namesClients ? rows() : List.of(Report.Row.text(impact.describe()));
     }
 
     private ClientImpact assessImpact() {

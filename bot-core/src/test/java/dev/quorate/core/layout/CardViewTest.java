@@ -33,7 +33,7 @@ final class CardViewTest {
                     Risk         Step 3 (remove member 10.0.1.2) cannot be undone. \
                     Until step 10, losing 10.0.1.1 or \
                     10.0.1.3 stops the cluster.
-                    Risk         it is old
+                                 it is old
                     Now          🟢🔴🟢 2 of 3 members up, can lose 0
                     After        🟢🟢🟢 3 of 3 members up, can lose 1
                     Untested     I could not check the clock.
@@ -83,11 +83,14 @@ final class CardViewTest {
         var card = Scenes.waiting(plan, Scenes.ONE);
 
         for (var lines : List.of(CardView.of(card, SMALL).summaryLines(), CardView.riskLines(card, SMALL))) {
-            assertThat(lines.stream().map(Line::toPlainText).filter(line -> line.startsWith("Risk: ")))
+            assertThat(lines.stream()
+                            .map(Line::toPlainText)
+                            .dropWhile(line -> !line.startsWith("Risk: "))
+                            .limit(3))
                     .satisfiesExactly(
                             first -> assertThat(first).isEqualTo("Risk: It may corrupt."),
-                            summary -> assertThat(summary).startsWith("Risk: Step 3 "),
-                            last -> assertThat(last).isEqualTo("Risk: It is final."));
+                            summary -> assertThat(summary).startsWith("\u2022 Step 3 "),
+                            last -> assertThat(last).isEqualTo("\u2022 It is final."));
         }
         assertThat(CardView.unabridged(card).toPlainText())
                 .containsOnlyOnce("It may corrupt.")
@@ -159,6 +162,21 @@ final class CardViewTest {
             assertThat(Line.countCharacters(view.summaryLines()) + Line.countCharacters(view.detailLines()))
                     .isLessThanOrEqualTo(SMALL.all());
         }
+    }
+
+    @Test
+    void a_note_does_not_repeat_a_sentence_of_a_row_or_of_the_note_before_it() {
+        var plan = Scenes.replace()
+                .remarking(List.of(
+                        "WARNING: The disk is slow.",
+                        "The disk is slow. It may take an hour.",
+                        "h1 has data. I move it aside.",
+                        "h2 has data. I move it aside."));
+
+        assertThat(CardView.unabridged(Scenes.waiting(plan, Scenes.ONE)).toPlainText())
+                .containsOnlyOnce("The disk is slow.")
+                .containsOnlyOnce("Note  ")
+                .contains("  It may take an hour.", "  h1 has data. h2 has data. I move it aside.");
     }
 
     @Test

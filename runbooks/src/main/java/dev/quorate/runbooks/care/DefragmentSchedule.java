@@ -243,7 +243,12 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
 
     Remarks remarks() {
         var remarks = new Remarks.Builder();
-        all.forEach(one -> remarks.add(describeGain(one)));
+        all.forEach(one -> remarks.add(Remark.Kind.DETAIL, describeGain(one)));
+        var freed = all.stream()
+                .mapToLong(one -> one.of().fileBytes() - one.bytes())
+                .sum();
+        remarks.add("Defragmenting frees " + (areSure ? "" : "at least ") + Amounts.bytes(freed)
+                + (all.size() > 1 ? " in all." : "."));
         var unseen = members().stream()
                 .filter(one -> one.diskBytes().isEmpty())
                 .map(MemberDatabase::where)
@@ -312,7 +317,9 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                         : "")
                 + " If a member becomes the leader before I defragment it, I first move leadership to"
                 + " another member.";
-        return Remark.of(Remark.Kind.NOTE, words);
+        var affectsKubernetes = longest.compareTo(API_SERVER_TIMEOUT) > 0
+                || longest.multipliedBy(2).compareTo(LEASE_RENEW_LIMIT) > 0;
+        return Remark.of(affectsKubernetes ? Remark.Kind.NOTE : Remark.Kind.DETAIL, words);
     }
 
     /// Says why the other members get no turn.

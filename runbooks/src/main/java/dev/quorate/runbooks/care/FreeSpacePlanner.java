@@ -166,7 +166,7 @@ final class FreeSpacePlanner {
                         down.where() + " keeps its full database. When it is"
                                 + " back, it can raise the alarm again. Then ask " + BotCommand.FREE_SPACE
                                 + " once more."));
-        remarks.add(Remark.Kind.AFTERWARDS, CompactionAdvice.describe(now.seen()));
+        remarks.add(Remark.Kind.REMINDER, CompactionAdvice.describe(now.seen()));
         return remarks.build();
     }
 

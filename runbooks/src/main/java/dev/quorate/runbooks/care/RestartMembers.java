@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
@@ -132,9 +133,11 @@ public final class RestartMembers extends BuiltInRunbook {
                         : VerifySteps.waitUntil(now.ask(), title, new ClusterCheck.HealthyVoters(voters), 60));
         var remarks = new Remarks.Builder();
         remarks.addAll(upgrade.remarks());
-        remarks.add("I stop the run if a member would fail to start again, or does not catch up after its"
-                + " restart. Clients that use only one member, as kubeadm's API server does, get no answer"
-                + " while that member restarts.");
+        remarks.add(
+                Remark.Kind.DETAIL,
+                "I stop the run if a member would fail to start again, or does not catch up after its restart.");
+        remarks.add("Clients that use only one member, as kubeadm's API server does, get no answer while that member"
+                + " restarts.");
         restarts.forEach(restart -> remarks.addAll(restart.describePreflightGaps()));
         remarks.addAll(restarts.getFirst().place().remarks());
         remarks.addAll(HostWarnings.of(now.seen()));

@@ -8,6 +8,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -55,13 +56,15 @@ public final class FixOwner extends BuiltInRunbook {
         var data = host.place().dataDirectory();
         var steps = new ArrayList<>(List.of(host.holdStoppedStep()));
         steps.addAll(HostSteps.changeOwnerIfWrong(host.place(), Risk.CHANGING));
-        var remarks = new ArrayList<>(List.of("Files in " + data + " belong to "
-                + String.join(" and ", host.place().wrongDataOwners())
-                + ", but etcd runs as the user " + user + ". This plan makes that user their owner."
-                + " `abort` does not change the owner back."));
+        var fault = "Files in " + data + " belong to "
+                + String.join(" and ", host.place().wrongDataOwners()) + ", but etcd runs as the user " + user + ".";
+        var remarks = new ArrayList<>(List.of(
+                Remark.aboutHost(at.value(), Remark.Kind.MEMBER_DOWN, fault),
+                Remark.of(Remark.Kind.NOTE, "`abort` does not change the owner back.")));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());
-            remarks.add("This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead());
+            remarks.add(Remark.of(
+                    Remark.Kind.NOTE, "This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead()));
         } else {
             steps.addAll(host.compareAndStartSteps());
         }

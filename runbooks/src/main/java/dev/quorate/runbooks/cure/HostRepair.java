@@ -292,9 +292,9 @@ record HostRepair(
                 : new HostCheck.Runs(address(), place.unit().name());
     }
 
-    Plan plan(String title, List<String> words, List<Step> steps) {
+    Plan plan(String title, List<Remark> own, List<Step> steps) {
         var remarks = new Remarks.Builder();
-        remarks.addAll(words);
+        own.forEach(remarks::add);
         warnOfCopy().ifPresent(warning -> remarks.add(Remark.Kind.WARNING, warning));
         var after = Forecast.of(members, steps).last();
         if (!after.holds()) {

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,21 +112,24 @@ public final class MountDisk extends BuiltInRunbook {
     private static Plan plan(HostRepair host) {
         var at = host.address();
         var steps = new ArrayList<>(List.of(host.holdStoppedStep()));
-        var remarks = new ArrayList<String>();
+        var remarks = new ArrayList<Remark>();
         for (var mount : absentMounts(host)) {
             steps.add(host.repairStep(
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
-            remarks.add(
+            remarks.add(Remark.of(
+                    Remark.Kind.NOTE,
                     "This plan mounts " + mount.device() + " at " + mount.directory() + ", as set in " + mount.source()
                             + ". Files that are in that directory now will be hidden by the mount, not deleted."
-                            + " `abort` does not unmount the disk.");
+                            + " `abort` does not unmount the disk."));
         }
         steps.addAll(host.compareAndStartSteps());
-        remarks.add("After the mount, I check the data on the disk."
-                + " I do not start etcd if the disk is empty, belongs to another member, or has data that"
-                + " the cluster lacks.");
+        remarks.add(Remark.of(
+                Remark.Kind.DETAIL,
+                "After the mount, I check the data on the disk."
+                        + " I do not start etcd if the disk is empty, belongs to another member, or has data that"
+                        + " the cluster lacks."));
         return host.plan("mount disk on " + at, remarks, steps);
     }
 }

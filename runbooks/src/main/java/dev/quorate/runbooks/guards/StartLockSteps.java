@@ -86,7 +86,7 @@ final class StartLockSteps {
                 ? "`add member`"
                 : lock.nextCommand().toString();
         return Remark.of(
-                Remark.Kind.AFTERWARDS,
+                Remark.Kind.REMINDER,
                 "etcd on " + lock.host() + " stays locked, so no reboot or playbook starts it. " + files + " " + lift
                         + " lifts the lock.");
     }

@@ -44,7 +44,7 @@ public final class VersionHazards {
         var warning = panicking.map(version -> warn(VersionEffect.RESTART_PANICS, version));
         return plan.withMoreRemarks(noteFinalUpgrade(now, plan.steps()).stream().toList())
                 .withMoreRemarks(warning.stream().toList())
-                .remarking(remarks(now.health().versions(), plan.steps()));
+                .withMoreRemarks(remarks(now.health().versions(), plan.steps()));
     }
 
     /// Returns the card's warning about this effect. A bug that can damage the data is a risk to it.
@@ -77,13 +77,13 @@ public final class VersionHazards {
     }
 
     /// Returns the card's remarks for running these steps on members of these versions.
-    public static List<String> remarks(List<Version> versions, List<Step> steps) {
+    public static List<Remark> remarks(List<Version> versions, List<Step> steps) {
         var promotes = steps.stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote);
         return versions.stream()
                 .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
                 .filter(_ -> promotes)
                 .min(Version::compareTo)
-                .map(version -> VersionEffect.PROMOTION_NOT_SAVED.words(version) + ".")
+                .map(version -> Remark.of(Remark.Kind.DETAIL, VersionEffect.PROMOTION_NOT_SAVED.words(version) + "."))
                 .stream()
                 .toList();
     }

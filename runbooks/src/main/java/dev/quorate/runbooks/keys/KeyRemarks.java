@@ -65,9 +65,11 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                             ? "I keep the replaced values for a day, so that this run can be undone."
                             : "This run can be undone for a day.");
         }
-        remarks.add("The approval covers the keys and values with the SHA-256 "
-                + keys.copy().sha256().substring(0, 12) + ". To see names in private, say `preview " + spell(Map.of())
-                + "`.");
+        remarks.add(
+                Remark.Kind.DETAIL,
+                "The approval covers the keys and values with the SHA-256 "
+                        + keys.copy().sha256().substring(0, 12) + ".");
+        remarks.add("To see the keys' names in private, say `preview " + spell(Map.of()) + "`.");
         return remarks.build();
     }
 

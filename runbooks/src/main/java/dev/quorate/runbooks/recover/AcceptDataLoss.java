@@ -144,7 +144,7 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                                 + ". I will no longer advise restoring it."));
         remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
         remarks.add(
-                Remark.Kind.AFTERWARDS,
+                Remark.Kind.REMINDER,
                 "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");
         return remarks.build();
     }

@@ -389,9 +389,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                     + " has no learners. I prepare its host first to keep that pause short.");
         }
         if (!cluster.seen().lineage().clients().kubernetes()) {
-            remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
+            remarks.add(Remark.Kind.REMINDER, "Restart every client that has a watch cache, such as kube-apiserver.");
         }
-        remarks.addAll(VersionHazards.remarks(knownVersion().release().stream().toList(), steps));
+        VersionHazards.remarks(knownVersion().release().stream().toList(), steps)
+                .forEach(remarks::add);
         remarks.addAll(volumes().remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));

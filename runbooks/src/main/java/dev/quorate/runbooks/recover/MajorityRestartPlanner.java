@@ -135,9 +135,13 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                     + findDefect(one).map(MajorityRestartPlanner::explainDefect).orElse("")));
         }
         findLaggingMembers(survivors)
-                .forEach(one -> remarks.add(one.address() + " has older data than the others, so "
-                        + (one.supervisor().stopped() ? "it starts last." : "I stop its etcd, and start it last.")
-                        + " Before that start, I check that the others have all of its writes."));
+                .forEach(one -> remarks.add(
+                        Remark.Kind.DETAIL,
+                        one.address() + " has older data than the others, so "
+                                + (one.supervisor().stopped()
+                                        ? "it starts last."
+                                        : "I stop its etcd, and start it last.")
+                                + " Before that start, I check that the others have all of its writes."));
         remarks.addAll(cluster.warnOfNewerCopies(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
@@ -147,8 +151,10 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                         + (cluster.seen().facts(address).isPresent() ? "replace" : "remove") + " member " + address
                         + "`."));
         if (cluster.generation() == Generation.V2) {
-            remarks.add("The hosts have etcd " + cluster.versions().oldest()
-                    + ", so I check health with a quorum read over the v2 API.");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "The hosts have etcd " + cluster.versions().oldest()
+                            + ", so I check health with a quorum read over the v2 API.");
         }
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));

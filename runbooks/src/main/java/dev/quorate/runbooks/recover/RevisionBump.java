@@ -34,7 +34,7 @@ record RevisionBump(ClusterWithoutQuorum cluster, List<Launcher> founders, NewCl
                 .map(place -> List.of(
                         Remark.of(Remark.Kind.WARNING, warnOfLowerRevisions()),
                         Remark.of(Remark.Kind.NOTE, explainNoBump(place))))
-                .orElseGet(() -> List.of(Remark.of(Remark.Kind.NOTE, describeBump()))));
+                .orElseGet(() -> List.of(Remark.of(Remark.Kind.DETAIL, describeBump()))));
     }
 
     private String describeBump() {

@@ -88,14 +88,14 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     Remarks remarks(Snapshot snapshot, Optional<RestoredMoment> moment) {
         var remarks = new Remarks.Builder();
         if (moment.isEmpty()) {
-            remarks.add(
-                    Remark.Kind.REVISIONS,
-                    "The cluster was at revision " + health.revision()
-                            + " when I planned this; the snapshot has revision " + snapshot.revision() + ".");
+            remarks.add(Remark.Kind.REVISIONS, "The cluster was at revision " + health.revision() + ".");
         }
-        remarks.add("The current data is moved aside on each host, not deleted." + " Until "
-                + (cluster.isStatefulSet() ? "the first pod" : "a majority of the members")
-                + " has started from the snapshot, `abort` brings back the" + " current cluster with all its writes.");
+        remarks.add(
+                Remark.Kind.DETAIL,
+                "The current data is moved aside on each host, not deleted. Until "
+                        + (cluster.isStatefulSet() ? "the first pod" : "a majority of the members")
+                        + " has started from the snapshot, `abort` brings back the current cluster with all its"
+                        + " writes.");
         remarks.add(
                 Remark.Kind.SAVES_FIRST,
                 "I save a snapshot of the current data first. That snapshot will lack the writes that"
@@ -103,7 +103,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         // With a change log, the bot takes that snapshot by itself.
         if (!seen().schedule().changeLog().isOn()) {
             remarks.add(
-                    Remark.Kind.AFTERWARDS,
+                    Remark.Kind.REMINDER,
                     "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
         }
         suggestMilderCure(snapshot, moment).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));

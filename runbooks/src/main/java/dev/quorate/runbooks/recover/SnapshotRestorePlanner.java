@@ -193,11 +193,14 @@ record SnapshotRestorePlanner(
         if (moment.isPresent()) {
             remarks.addAll(moment.get().remarks());
         } else {
-            remarks.add("All writes since the snapshot will be lost, and so will any keys of the old v2 API."
-                    + " The snapshot is "
-                    + snapshot.describeAge(cluster.seen().at()) + ", and has revision " + snapshot.revision()
-                    + SnapshotWarnings.describeKeyCount(snapshot)
-                    + ".");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "All writes since the snapshot will be lost, and so will any keys of the old v2 API.");
+            remarks.add(
+                    Remark.Kind.REVISIONS,
+                    "The snapshot was " + snapshot.describeAge(cluster.seen().at())
+                            + " when I planned this, and has revision " + snapshot.revision()
+                            + SnapshotWarnings.describeKeyCount(snapshot) + ".");
         }
         remarks.addAll(new LoginAfterRestore(snapshot).remarks());
         servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot, moment)));

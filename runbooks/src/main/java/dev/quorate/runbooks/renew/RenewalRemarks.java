@@ -56,11 +56,19 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         }
         remarks.addAll(groupByHosts(this::describeExpiryDates));
         if (renewal.hosts().stream()
+                .anyMatch(host -> host.certificateSource() == RenewalHost.CertificateSource.KUBEADM)) {
+            remarks.add("The new certificates from kubeadm expire on "
+                    + Utc.date(seen().at().plus(RenewalHost.KUBEADM_VALIDITY))
+                    + ", unless its configuration sets another validity.");
+        }
+        if (renewal.hosts().stream()
                 .anyMatch(host -> host.certificateSource() == RenewalHost.CertificateSource.COMMAND)) {
             remarks.add("The renewal command is `"
                     + seen().exam().certificates().command().orElseThrow() + "`. It runs as root.");
         }
-        remarks.addAll(groupByHosts(this::describeOldFiles));
+        var isFinal = renewal.hosts().stream().anyMatch(RenewalHost::hasExpired);
+        groupByHosts(this::describeOldFiles)
+                .forEach(words -> remarks.add(isFinal ? Remark.Kind.NOTE : Remark.Kind.DETAIL, words));
         remarks.addAll(groupByHosts(this::describeRestartNeed));
         Stream.of(
                         describeUnrenewed(),
@@ -145,11 +153,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
             case COMMAND ->
                 Optional.of(old + "The renewal command decides when the new ones expire."
                         + " I accept them only if they expire later than the old ones.");
-            case KUBEADM ->
-                Optional.of(old + "The new ones expire on "
-                        + Utc.date(seen().at().plus(RenewalHost.KUBEADM_VALIDITY))
-                        + ", unless kubeadm's configuration sets another validity. I renew " + listKubeadmFiles(host)
-                        + ".");
+            case KUBEADM -> Optional.of(old + "I renew " + listKubeadmFiles(host) + ".");
             case NONE ->
                 Optional.of("On " + HOSTS_MARK + ", I check the certificates that are in place. "
                                 + describeOldExpiry("They", host) + ".")
@@ -213,7 +217,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                     + (host.isHealthy() ? "" : " That ends the connections that are still open."));
         }
         if (renewal.rejoinsByItself(host)) {
-            var delay = "If kubelet has stopped the pod, it may take five minutes to start it again.";
+            var delay = " If kubelet has stopped the pod, it may take five minutes to start it again.";
             return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
                     + (host.place().unit().supervisor() instanceof StaticPod ? delay : ""));
         }

@@ -197,13 +197,15 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 .map(Address::value)
                 .toList();
         if (!newcomers.isEmpty()) {
-            remarks.add("Afterwards, update the endpoints in your clients and in my configuration: add "
-                    + Amounts.list(newcomers) + ", and remove "
-                    + dead.stream()
-                            .filter(member -> !hosts.contains(member.address()))
-                            .map(Member::where)
-                            .collect(Collectors.joining(" and "))
-                    + ".");
+            remarks.add(
+                    Remark.Kind.DETAIL,
+                    "Afterwards, update the endpoints in your clients and in my configuration: add "
+                            + Amounts.list(newcomers) + ", and remove "
+                            + dead.stream()
+                                    .filter(member -> !hosts.contains(member.address()))
+                                    .map(Member::where)
+                                    .collect(Collectors.joining(" and "))
+                            + ".");
         }
         remarks.addAll(new Remarks(joinings.stream()
                 .flatMap(joining -> joining.place().remarks().all().stream())

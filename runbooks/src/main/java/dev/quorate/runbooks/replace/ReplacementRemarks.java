@@ -65,25 +65,28 @@ final class ReplacementRemarks {
 
     /// Says whether a manual start would be enough. An old copy of the data that was put back lacks entries that the
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
-    private static Optional<String> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
+    private static Optional<Remark> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         if (copies.seen().holdsOutdatedLog(place.address())) {
-            return Optional.of("The data on " + place.address()
-                    + data.database()
-                            .map(stored -> " (revision " + stored.revision() + ")")
-                            .orElse("")
-                    + " is from before a restore of the cluster, so etcd cannot rejoin with that data."
-                    + " This plan moves that data aside, and does not delete it.");
+            return Optional.of(Remark.of(
+                    Remark.Kind.NOTE,
+                    "The data on " + place.address()
+                            + data.database()
+                                    .map(stored -> " (revision " + stored.revision() + ")")
+                                    .orElse("")
+                            + " is from before a restore of the cluster, so etcd cannot rejoin with that data."
+                            + " This plan moves that data aside, and does not delete it."));
         }
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
 
         if (place.unit().crashLoops()) {
-            return log.map(
-                    _ -> "etcd on " + place.address() + " is in a crash loop. If somebody restored an old copy of its"
+            return log.map(_ -> Remark.of(
+                    Remark.Kind.NOTE,
+                    "etcd on " + place.address() + " is in a crash loop. If somebody restored an old copy of its"
                             + " data directory, do not start etcd from that copy by hand, because that can lose"
-                            + " acknowledged writes. This plan does not use the old data.");
+                            + " acknowledged writes. This plan does not use the old data."));
         }
         var isConfirmed = new DataCheck.Covered(place.address()).on(copies.seen()) instanceof Verdict.Holds;
-        return log.map(_ -> DataLossGuards.isOlderCopy(data)
+        var words = DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address() + " is a copy that somebody put there, and may lack writes."
                         + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
@@ -91,7 +94,11 @@ final class ReplacementRemarks {
                                 ? ", and the cluster has all of its writes"
                                 : ", but I could not compare its writes with the cluster")
                         + ". If etcd was only stopped, " + BotCommand.restart(place.address()) + " may be enough"
-                        + (isConfirmed ? ", and loses no data." : "."));
+                        + (isConfirmed ? ", and loses no data." : ".");
+        // A milder cure for this host has named the start already. Only a doubt adds to it.
+        return log.map(_ -> isConfirmed && !DataLossGuards.isOlderCopy(data)
+                ? Remark.aboutHost(place.address().value(), Remark.Kind.MEMBER_DOWN, words)
+                : Remark.of(Remark.Kind.NOTE, words));
     }
 
     private static String describeCause(ClusterHealth.Clear health, Member failed, Launcher place) {

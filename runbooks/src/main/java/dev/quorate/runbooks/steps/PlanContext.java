@@ -22,6 +22,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -136,7 +137,8 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         v2BackupHostsIn(steps)
                 .filter(place -> places.stream().noneMatch(one -> one.address().equals(place.address())))
                 .forEach(focus::add);
-        OldReleaseRemarks.describeSubstitutes(version(), health.leader(), steps).ifPresent(remarks::add);
+        OldReleaseRemarks.describeSubstitutes(version(), health.leader(), steps)
+                .ifPresent(why -> remarks.add(Remark.Kind.DETAIL, why));
         return new Plan(
                 title,
                 ask,

@@ -34,7 +34,7 @@ final class OnlyMemberTest {
         assertThat(CardView.unabridged(bot.card("alice", command + " because it is time"))
                         .toPlainText())
                 .containsPattern("Risk +The cluster is down from step 2 to 4\\.")
-                .contains("I save a snapshot first");
+                .contains("1 Snapshot from 10.0.1.1");
         bot.approve(bot.newestRun().digest().brief());
 
         bot.awaits(RunState.DONE);

@@ -53,6 +53,15 @@ final class AdvisedReasonTest {
     }
 
     @Test
+    void a_card_does_not_miss_a_reason_that_nobody_has_to_give() throws Exception {
+        var card = bot.card("alice", "save snapshot");
+
+        assertThat(CardView.unabridged(card).toPlainText())
+                .contains("Asked by  alice")
+                .doesNotContain("reason");
+    }
+
+    @Test
     void the_member_may_be_typed_by_name() throws Exception {
         bot.cluster.wipeMemberData(2);
 
@@ -130,6 +139,7 @@ final class AdvisedReasonTest {
     }
 
     private void assertNeedsReason(Card card) throws InterruptedException {
+        assertThat(CardView.unabridged(card).toPlainText()).contains("To approve it, you must give a reason.");
         var refused = (Notice.Refused)
                 bot.reply("bob", "approve " + card.plan().digest().brief());
         assertThat(refused.refusal().code()).isEqualTo(RefusalCode.REASON_NEEDED);

@@ -126,7 +126,7 @@ class DependentUnitsTest {
 
     @Test
     void one_restarts_on_a_retired_host_and_starts_no_etcd() throws InterruptedException {
-        assertThat(card("remove member 10.0.1.3")).contains("and stay stopped", "stays locked");
+        assertThat(card("remove member 10.0.1.3")).contains("and stay stopped", "Lock its start");
 
         runs("remove member 10.0.1.3", RunState.DONE);
 

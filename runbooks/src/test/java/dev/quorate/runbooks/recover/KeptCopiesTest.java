@@ -88,7 +88,7 @@ class KeptCopiesTest {
     void a_healthy_cluster_that_came_back_empty_is_restored_from_its_snapshot() {
         var empty = SceneFactory.OLD.of(3).revision(1).snapshot(snapshot(900));
         assertThat(PlanText.card(new RunbookCall(new RestoreCluster(), "restore cluster from latest", empty).plan()))
-                .contains("was at revision 1 when I planned this; the snapshot has revision 900")
+                .contains("and has revision 900. The cluster was at revision 1.")
                 .doesNotContain("Milder cure");
     }
 

@@ -138,7 +138,9 @@ class RestoreFromLogTest {
 
     @Test
     void revisions_jump_beyond_the_end_of_the_log() {
-        assertThat(card("replayed.db", wiped().snapshot(replayed(500, 30), BASE)))
+        var scene = wiped().snapshot(replayed(500, 30), BASE);
+
+        assertThat(PlanText.of(new RunbookCall(new RestoreCluster(), "restore cluster from replayed.db", scene).plan()))
                 .contains("at least 500 revisions are lost", "the highest that I have seen (1000)");
     }
 

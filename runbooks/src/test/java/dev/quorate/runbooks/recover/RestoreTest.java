@@ -58,8 +58,8 @@ class RestoreTest {
         assertThat(plan.clusterId()).isNotEqualTo(Scene.CLUSTER);
         Golden.matches("restore-from-snapshot", PlanText.of(plan));
         assertThat(PlanText.card(plan).lines().skip(1))
-                .startsWith("Data loss  All writes since the snapshot (about 90 minutes old) and any v2 data will be"
-                        + " lost.");
+                .startsWith("Data loss  All writes since the snapshot and any v2 data will be lost."
+                        + " The snapshot was 90 min old when I planned this, and has revision 40.");
         assertThat(PlanPhase.of(plan))
                 .extracting(PlanPhase::title)
                 .containsExactly("Stop", "Restore", "Start", "Verify");
@@ -182,8 +182,8 @@ class RestoreTest {
         assertThat(PlanText.card(plan))
                 .containsSubsequence(
                         "All writes since the snapshot",
-                        "was at revision 5000",
                         "has revision 40",
+                        "was at revision 5000",
                         "This plan stops the members that are serving clients now",
                         "Clients cannot write from step");
         assertThat(plan.remarks())

@@ -8,8 +8,10 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.layout.CardRow;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PhaseRows;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -20,6 +22,7 @@ import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A plan as people see it: the part of the card that depends on the plan, then every command and every byte
 /// of every file.
@@ -70,9 +73,31 @@ public final class PlanText {
                 .hasSize((int) plan.typedRemarks().all().stream()
                         .filter(Remark::isWarning)
                         .count())
-                .allSatisfy(row -> assertThat(row.label()).isIn("Risk", "Data loss"))
+                .allSatisfy(row -> assertThat(labelAbove(row, view.facts())).isIn("Risk", "Data loss"))
                 .allSatisfy(row -> assertThat(view.details())
                         .noneMatch(below -> below.parts().equals(row.parts())));
+        assertSaysEachThingOnce(plan, view);
+    }
+
+    private static String labelAbove(CardRow row, List<CardRow> rows) {
+        return rows.subList(0, rows.indexOf(row) + 1).reversed().stream()
+                .map(CardRow::label)
+                .filter(label -> !label.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Only a phase may come again, as when a plan returns to a host.
+    private static void assertSaysEachThingOnce(Plan plan, CardView view) {
+        var notes = view.details().stream().skip(PlanPhase.of(plan).size());
+        var rows = Stream.concat(view.facts().stream(), notes).toList();
+        assertThat(rows.stream().map(CardRow::label).filter(label -> !label.isEmpty()))
+                .as(view.toPlainText())
+                .doesNotHaveDuplicates();
+        assertThat(rows.stream()
+                        .flatMap(row -> Sentences.split(row.parts().getFirst().toPlainText())))
+                .as(view.toPlainText())
+                .doesNotHaveDuplicates();
     }
 
     private static Card waiting(Plan plan) {

@@ -85,13 +85,11 @@ record RunPage(
 
     private static List<Fact> buildFacts(CardView view, RunProgress run, List<RunEntry> entries) {
         var facts = new ArrayList<Fact>();
-        var previous = "";
         var isWaiting = run.state() == RunState.WAITING;
         for (var row : isWaiting ? listRowsToApprove(view, run.plan()) : view.facts()) {
             var line = row.parts().getFirst();
             var words = RichText.of(row.label().equals("Why") ? addCause(line, run.plan()) : line);
-            facts.add(new Fact(row.label().equals(previous) ? "" : row.label(), words));
-            previous = row.label();
+            facts.add(new Fact(row.label(), words));
         }
         if (run.state() == RunState.DONE) {
             var left = new RunRecap(run, entries).recap().leftToDo();

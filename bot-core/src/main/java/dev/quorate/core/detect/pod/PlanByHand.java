@@ -114,7 +114,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
         if (plan.makesItAnew()) {
             words.add("The cluster gets a new id, so ask " + BotCommand.ACCEPT_DATA_LOSS + " afterwards.");
         }
-        plan.typedRemarks().wordsOfKind(Remark.Kind.AFTERWARDS).forEach(words::add);
+        plan.typedRemarks().forAfterwards().map(Remark::words).forEach(words::add);
         words.add("They need jq. If they fail, delete no pod, and ask " + BotCommand.DIAGNOSE + ".");
         return words.add("No second person approves them, so show them to somebody first.")
                 .toString();
