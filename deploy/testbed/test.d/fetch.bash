@@ -34,6 +34,15 @@ fetch_ssh() {
   ssh -V 2>/dev/null
 }
 
+# Prints its path. Debian has no package of it.
+find_actionlint() (
+  command -v actionlint && exit
+  [[ $(uname -sm) == 'Linux x86_64' ]] || exit
+  download_failed() { stop 2 "$1"; }
+  fetch_tool actionlint-1.7.12 actionlint-1.7.12-h8bc977c_0.conda 1fff5ee0d83045ef90104ca83f52b4c44feb4ab2036fc7903fe9733f50721209 bin >&2
+  echo "$tools/actionlint-1.7.12/actionlint"
+)
+
 fetch_browser() { need_program "${QUORATE_CHROMIUM:-chromium}" chromium; }
 
 # For a class that is tagged `programs` and runs outside its suite.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154  # deploy/test has `logs`, and maven.bash has `built` and `only_changes`
-# The linters: Error Prone and NullAway in the compiler, and ShellCheck.
+# The linters: Error Prone and NullAway in the compiler, ShellCheck, and actionlint.
 
 # Prints the scripts that no other one sources by a fixed name.
 entry_scripts() {
@@ -17,6 +17,16 @@ check_host_scripts() { xargs -r -d '\n' shellcheck --shell=sh --severity=error; 
 
 lint_all_scripts() { entry_scripts | check_scripts --check-sourced && host_scripts | check_host_scripts; }
 
+# actionlint gives the workflows' commands to ShellCheck, if that is installed.
+lint_workflows() {
+  local program
+  if program=$(find_actionlint); then
+    part "actionlint" "$program" .github/workflows/*.yml
+  else
+    not_run "the check of the workflows" "put actionlint on the PATH."
+  fi
+}
+
 # ShellCheck takes the core that is idle while the first module compiles. Error Prone runs long enough to gain from
 # Java's second compiler.
 build_with_linters() {
@@ -32,6 +42,7 @@ build_with_linters() {
 # Fails only if there is no build to test.
 lint_everything() {
   download need_program shellcheck
+  lint_workflows
   part "build, with Error Prone, NullAway and ShellCheck" build_with_linters
   [[ -e $logs/compiled ]]
 }
@@ -71,6 +82,7 @@ lint_changes() { # COMMIT
   if ((script_count > 0)) && download need_program shellcheck; then
     counted_part "ShellCheck" lint_changed_scripts
   fi
+  if grep -q '^\.github/workflows/' <<<"$(changed_files "$1")"; then lint_workflows; fi
 }
 
 # A sourced file that is checked alone cannot know who sets and uses its variables. So the scripts that name it are

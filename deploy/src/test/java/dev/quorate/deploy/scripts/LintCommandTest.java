@@ -81,6 +81,14 @@ final class LintCommandTest {
                 .doesNotContain("formatted", "Error Prone");
     }
 
+    @Test
+    void a_changed_workflow_meets_actionlint() throws IOException, InterruptedException {
+        checkout.write(".github/workflows/test.yml", "");
+        checkout.program("bin/actionlint", "echo checked \"$@\"; exit 1");
+
+        assertThat(endsWith(1, "lint")).contains("checked .github/workflows/test.yml\n", "failed: actionlint");
+    }
+
     private String endsWith(int code, String... arguments) throws IOException, InterruptedException {
         var ended = checkout.run("test", arguments);
         assertThat(ended.code()).as(ended.said()).isEqualTo(code);

@@ -32,7 +32,7 @@ record StubbedCheckout(Path root) {
         for (var name : List.of("etcd-binary", "backup-tool", "prometheus-binary")) {
             checkout.program("deploy/tools/" + name, "echo /bin/true");
         }
-        for (var name : List.of("shellcheck", "jq", "tinyproxy", "busybox", "curl", "openssl", "ssh")) {
+        for (var name : List.of("shellcheck", "actionlint", "jq", "tinyproxy", "busybox", "curl", "openssl", "ssh")) {
             checkout.program("bin/" + name, "exit 0");
         }
         checkout.write("deploy/target/lib/deploy-0.1.0.jar", "");
