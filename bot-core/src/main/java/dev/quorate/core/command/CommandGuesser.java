@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.command.CommandRanker.Match;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HealthQuestion;
@@ -42,6 +43,10 @@ final class CommandGuesser {
             "should|^(?:whats?|is(?! (?:it )?possible)|are|was|did|does|who|do (?:i|we)|(?:would|will)(?!"
                     + " you))|if|why|how (?:long|often)|when|will be|might be|or");
 
+    /// `#` is a word of the command.
+    private static final Pattern FAILED_ATTEMPT = Sentence.wholeWords(
+            "^[^#]*(?:trouble to #|#(?: is| keeps| always| -){0,2} (?:trouble|error)(?: out)?(?: on| with|$))");
+
     private final Sentence sentence;
     private final FreeTextReplies replies;
     private final SlotFiller slots;
@@ -65,7 +70,9 @@ final class CommandGuesser {
         isQuestion = message.isQuestion();
         slots = new SlotFiller(sentence);
         hasOpenRun = replies.known().hasOpenRun().getAsBoolean();
-        all = replies.grammar().ranker().rank(sentence.words(), hasOpenRun);
+        all = replies.grammar().ranker().rank(sentence.words(), hasOpenRun).stream()
+                .filter(match -> !reportsFailure(match))
+                .toList();
         ranked = all.stream()
                 .filter(match -> match.score() >= MIN_SCORE && mayBeMeant(match))
                 .sorted(Comparator.comparing(match -> !match.hasWholeExample() || isOnlySpokenOf(match)))
@@ -143,6 +150,15 @@ final class CommandGuesser {
         var fits =
                 match.hasWholeExample() || (command.isPlan() && !command.namesMember() && countTellingWords(match) > 1);
         return fits && !isNegated && !isRuledOut && !hasOtherObject;
+    }
+
+    /// `start fails on node2` and `node2 fails to start` ask for no start, but `restart failed node2` does.
+    private static boolean reportsFailure(Match match) {
+        var terms = match.clause().stream()
+                .filter(word -> !word.equals("again"))
+                .map(word -> match.words().contains(word) && !Sentence.isHost(word) ? "#" : Synonyms.toTerm(word));
+        return match.command().isPlan()
+                && FAILED_ATTEMPT.matcher(String.join(" ", terms.toList())).find();
     }
 
     private static long countTellingWords(Match match) {
@@ -276,15 +292,31 @@ final class CommandGuesser {
                 && !other.clause().equals(best.clause());
     }
 
+    /// Any other answer about a key would call the cluster healthy. A complaint about more than the key still gets the
+    /// diagnosis.
+    ParsedCommand offerChanges(KeyPattern keys, boolean mayObject) {
+        var changes = "changes " + keys.word();
+        return new ComplaintMatcher(sentence).isComplaint() && sentence.hasTerm("etcd|kubernetes|members?|@\\d+")
+                ? sentence.inquire(Topic.STATE)
+                        .withGuess(new ParsedCommand.Guess(Optional.empty(), false, List.of(changes)))
+                : offerLikeliest(Optional.of(changes), mayObject);
+    }
+
     /// Both rankings get a place among the first offers.
-    ParsedCommand offerLikeliest(boolean mayObject) {
+    ParsedCommand offerLikeliest(Optional<String> first, boolean mayObject) {
         var fitting = ranked.stream()
                 .filter(match ->
                         match.hasWholeExample() || countTellingWords(match) > 1 || match.equals(ranked.getFirst()))
                 .map(match -> slots.fill(match).text())
                 .toList();
-        var candidates = Stream.of(fitting.stream().limit(1), listSimilar().limit(1), fitting.stream(), listSimilar())
+        var candidates = Stream.of(
+                        first.stream(),
+                        fitting.stream().limit(1),
+                        listSimilar().limit(1),
+                        fitting.stream(),
+                        listSimilar())
                 .flatMap(commands -> commands)
+                .filter(command -> first.stream().noneMatch(whole -> whole.startsWith(command + " ")))
                 .distinct();
         return new ParsedCommand.Unsure(sentence.cluster(), sentence.members(), candidates.toList(), mayObject);
     }
@@ -305,6 +337,9 @@ final class CommandGuesser {
                 filled.isComplete() ? replies.answer(filled.text()) : replies.askForRest(command);
             case CommandDefinition.PlanRequest _, CommandDefinition.Quiet _, CommandDefinition.Ack _ ->
                 filled.isComplete() ? replies.offerCommand(filled.text()) : replies.askForRest(command);
+            case CommandDefinition.Deny _, CommandDefinition.Withdraw _
+            when hasOpenRun && (!isQuestion || hasTerm(match, "how")) ->
+                new ParsedCommand.Objection(sentence.hostNames());
             case CommandDefinition.Approve _,
                     CommandDefinition.Deny _,
                     CommandDefinition.Withdraw _,

@@ -34,6 +34,9 @@ final class CommandRanker {
     /// For a clause that asks something or wants something done. The others mostly give the background.
     private static final double REQUEST_FACTOR = 1.3;
 
+    /// For words after `for`, which mostly say what the answer is needed for: `a summary for the status page`.
+    private static final double PURPOSE_FACTOR = 0.6;
+
     private static final int MAX_WORDS_BETWEEN = 3;
 
     private static final double ELSEWHERE_FACTOR = 0.6;
@@ -177,6 +180,8 @@ final class CommandRanker {
                         || Synonyms.beginsQuestion(clause.getFirst().text())
                 ? REQUEST_FACTOR
                 : 1;
+        var purpose = clause.stream().map(Word::text).toList().indexOf("for");
+        score *= purpose > 0 && places.stream().allMatch(at -> at > purpose) ? PURPOSE_FACTOR : 1;
         score += OTHER_WORD_FACTOR * sumWeights(shared);
         var foreign = clause.stream().filter(word -> word.isForeignTo(entry)).toList();
         return new Match(

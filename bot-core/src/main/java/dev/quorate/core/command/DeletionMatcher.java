@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Recognizes that somebody misses keys or their earlier values, and answers with their changes.
 /// A diagnosis would call the cluster healthy.
@@ -49,6 +50,12 @@ record DeletionMatcher(String text, KnownNames known) {
     private static final Pattern FILE =
             Pattern.compile("/(?:var|etc|usr|opt|mnt|home|tmp|data|srv|run|root|dev)(?:/.*)?");
 
+    /// With no word of a loss beside it, a path may also be emphasis, a file elsewhere, or the path of a URL.
+    private static final Pattern NO_KEY = Pattern.compile("[^/\\p{L}].*|[^/:]*|.*:/.*|.*\\.(?:db|pem|crt|key|log|sh)"
+            + "|/(?:proc|sys|boot|s?bin|lib|media|quorate|health|metrics|livez|readyz|version)(?:/.*)?");
+
+    private static final Pattern SLASH_COMMAND = Pattern.compile("(?i)\\b(?:type|use|run|try|say) `?/[\\w-]++(?![/*])");
+
     private static final String NAME =
             "(?!(?:a|an|the|our|my|whole|entire|wrong|one|that|this|is|was|got|has|by|and|in|on|from|back|with|deleted|gone)(?![\\w-]))([a-z0-9][a-z0-9-]*+)";
     private static final List<Pattern> NAMESPACES = List.of(
@@ -57,7 +64,7 @@ record DeletionMatcher(String text, KnownNames known) {
     private static final Pattern RESOURCE = Pattern.compile("\\b(" + RESOURCES + ")s?\\b");
 
     Optional<ParsedCommand> match() {
-        var path = findPath();
+        var path = findPaths(text).findFirst();
         var sentence = Sentence.of(path.map(word -> text.replace(word, "keys ")).orElse(text), known);
         var call = EtcdctlCall.findAll(text).stream()
                 .filter(EtcdctlCall::isDeletion)
@@ -77,16 +84,22 @@ record DeletionMatcher(String text, KnownNames known) {
                 ChangesQuestion.ofLastDay(keys).limitedTo(kinds), sentence.cluster(), Optional.empty()));
     }
 
+    /// Returns the first key or prefix in the text as it was typed, whatever is said about it.
+    Optional<String> findNamedKey() {
+        return findPaths(SLASH_COMMAND.matcher(text).replaceAll(" "))
+                .filter(word -> !NO_KEY.matcher(word).matches())
+                .findFirst();
+    }
+
     /// What looks like a file counts only after `keys under` or `prefix`.
-    private Optional<String> findPath() {
+    private static Stream<String> findPaths(String text) {
         return PATH.matcher(text)
                 .results()
-                .map(found -> found.group(1))
+                .map(found -> found.group(1).replaceFirst("(?<=.)[.,?!]{1,3}$", ""))
                 .filter(word -> !word.contains("://"))
                 .filter(word -> !FILE.matcher(word).matches()
                         || text.contains("keys under " + word)
-                        || text.contains("prefix " + word))
-                .findFirst();
+                        || text.contains("prefix " + word));
     }
 
     private Optional<KeyPattern> findKubernetesKeys() {

@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
@@ -110,7 +111,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(() -> isTyped(text, paste) ? deletions.match() : Optional.empty())
                 .or(() -> interpretPaste(text, paste, sentence, replies))
                 .or(inquiries::matchSteps)
-                .orElseGet(() -> guess(inquiries, paste));
+                .orElseGet(() -> guess(text, paste));
     }
 
     /// `free space on node1?` and `recheck the cluster please` only begin like a command.
@@ -120,9 +121,12 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 : command.isPlan() && text.endsWith("?");
     }
 
-    private ParsedCommand guess(InquiryMatcher inquiries, ErrorPaste paste) {
-        var sentence = inquiries.sentence();
-        var replies = inquiries.replies();
+    private ParsedCommand guess(String text, ErrorPaste paste) {
+        var key = isTyped(text, paste) ? new DeletionMatcher(text, known).findNamedKey() : Optional.<String>empty();
+        // The parts of a key, as in `/certs/leader`, say nothing about the command.
+        var sentence = Sentence.of(key.map(word -> text.replace(word, "path")).orElse(text), known);
+        var replies = new FreeTextReplies(grammar, known, sentence.cluster());
+        var inquiries = new InquiryMatcher(text, sentence, replies);
         var guesser = new CommandGuesser(inquiries);
         var complaints = new ComplaintMatcher(sentence);
         var isQuestion = inquiries.isQuestion();
@@ -136,6 +140,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(inquiries::matchCallRequest)
                 .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
                 .or(() -> isQuestion ? Optional.empty() : findHesitation(sentence))
+                .or(() -> key.flatMap(KeyPattern::parse).map(keys -> guesser.offerChanges(keys, mayObject)))
                 .or(() -> complaints.blamesChange()
                         ? Optional.empty()
                         : SettingParser.findChange(inquiries.text(), sentence))
@@ -152,7 +157,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                     var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
                     return needsDiagnosis && !objects && !guesser.mayAskForMore()
                             ? guesser.diagnose()
-                            : guesser.offerLikeliest(mayObject);
+                            : guesser.offerLikeliest(Optional.empty(), mayObject);
                 });
     }
 

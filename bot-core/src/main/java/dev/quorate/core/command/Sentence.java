@@ -28,7 +28,8 @@ record Sentence(
         Optional<ClusterName> cluster) {
     /// The start of a typed clause, up to where the verb of an order or a request stands.
     static final String IMPERATIVE_START =
-            "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
+            "^(?:(?:ok|okay|no|nah|nvm|never ?mind|actually|wait|stop|and|then|go|lets|(?:can|could|would|will)"
+                    + " (?:you|we)|i said) ){0,4}";
 
     private static final int MAX_RANKED_CHARACTERS = 500;
     private static final int MAX_HOSTS = 50;

@@ -44,6 +44,15 @@ final class ObjectionsTest {
     }
 
     @Test
+    void an_asker_who_no_longer_wants_the_plan_is_told_to_withdraw_it() throws InterruptedException {
+        var plan = room.plan();
+        for (var words : List.of("nvm scrap that", "kill my plan", "how do i withdraw this")) {
+            assertThat(room.reply("alice", words).text()).as(words).contains("`withdraw " + plan + "`");
+        }
+        assertThat(room.record()).hasSize(1);
+    }
+
+    @Test
     void a_run_is_named_with_stop_and_goes_on() throws Exception {
         var plan = room.plan();
         var answer = new CompletableFuture<String>();

@@ -71,6 +71,14 @@ final class OffersTest {
     }
 
     @Test
+    void a_message_that_names_a_key_is_offered_its_changes_also_beside_a_diagnosis() throws InterruptedException {
+        assertThat(offer("bob", "who touched /app/config?").commands()).startsWith("changes /app/config");
+        assertThat(room.reply("bob", "etcd is down, patroni cannot read /service/pg/leader")
+                        .text())
+                .contains("because its data is gone", "`changes /service/pg/leader`");
+    }
+
+    @Test
     void a_plan_that_would_be_refused_is_not_offered_and_the_warning_comes_first() throws InterruptedException {
         var words = "xyzzy plugh frobnicate quux defrag 10.0.1.3";
         var offered = offer("bob", words);
