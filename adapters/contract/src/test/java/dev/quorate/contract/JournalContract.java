@@ -273,7 +273,8 @@ public abstract class JournalContract {
                                     Set.of("etcd-oncall", "sre"),
                                     Duration.ofMinutes(15),
                                     random.nextBoolean(),
-                                    random.nextBoolean())));
+                                    random.nextBoolean(),
+                                    false)));
         }
 
         public RunEvent.Proposed proposed() {

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The policy's decision on a request and its votes. Pure: the same votes and time give the same decision.
 public sealed interface ApprovalDecision {
@@ -45,9 +44,8 @@ public sealed interface ApprovalDecision {
         var yes = Vote.approvals(votes).stream()
                 .filter(vote -> ApprovalEligibility.isValidStoredVote(request, digest, vote))
                 .toList();
-        var people = yes.stream().map(Vote::person).collect(Collectors.toSet()).size();
-        var missing = request.rule().approvals() - people;
-        if (missing <= 0 && !lacksReason(request, yes)) {
+        var missing = request.countMissingVotes(yes);
+        if (missing == 0 && !lacksReason(request, yes) && !TerminalApproval.isMissing(request, yes)) {
             return new Permitted(new Permit(request, yes));
         }
         return now.isBefore(request.expires()) ? new Waiting(Math.max(1, missing)) : new Expired(request.expires());

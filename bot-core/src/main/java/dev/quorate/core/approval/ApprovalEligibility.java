@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 ///   and still the same person as when they spoke. Their chat vouches for their account, and they can read the
 ///   whole plan there. Approvers are in a group of the rule, and none of their accounts was the asker's. No login
 ///   stands behind two of them.
+/// - **From where**: from any chat, unless the rule demands a [TerminalApproval].
 /// - **Until when**: from the posting of the plan until it expires, unless the person withdraws. A run that is
 ///   paused before its first change, or after the plan has expired, needs consent from somebody other than the
 ///   asker.
@@ -80,6 +81,7 @@ public final class ApprovalEligibility {
                         .or(() -> SudoLogins.findSharedLogin(
                                         request, voterAccounts(countedVotes), yes.person(), yes.account())
                                 .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
+                        .or(() -> checkApprovalSource(request, countedVotes, yes))
                         .or(() -> checkApprovalWording(request, countedVotes, yes))
                         .or(() -> voter.unread()
                                 .flatMap(why -> VoteRefusals.planNotFullyShown(request, countedVotes, why)))
@@ -117,11 +119,23 @@ public final class ApprovalEligibility {
                 .or(() -> no.reason().isBlank() ? VoteRefusals.denialWithoutReason(request) : Optional.empty());
     }
 
-    /// Returns what the approver must add to the command or change in it.
-    private static Optional<Refusal> checkApprovalWording(Request request, List<Vote> countedVotes, Vote.Yes yes) {
+    /// Each person has one vote. Somebody who has approved in a chat may move that vote to the terminal, because they
+    /// may be the only approver with a login.
+    private static Optional<Refusal> checkApprovalSource(Request request, List<Vote> countedVotes, Vote.Yes yes) {
+        var isFromTerminal = TerminalApproval.isTerminalAccount(yes.account());
+        if (isFromTerminal && TerminalApproval.isMissing(request, countedVotes)) {
+            return Optional.empty();
+        }
         if (countedVotes.stream().anyMatch(vote -> vote.person().equals(yes.person()))) {
             return VoteRefusals.votedAlready(yes.person());
         }
+        return TerminalApproval.isNext(request, countedVotes)
+                ? VoteRefusals.approvalOutsideTerminal(request, countedVotes)
+                : Optional.empty();
+    }
+
+    /// Returns what the approver must add to the command or change in it.
+    private static Optional<Refusal> checkApprovalWording(Request request, List<Vote> countedVotes, Vote.Yes yes) {
         var cluster = request.plan().ask().cluster();
         var another = yes.named().filter(named -> !named.means(cluster));
         if (another.isPresent()) {
@@ -225,6 +239,13 @@ public final class ApprovalEligibility {
                         person,
                         account)
                 .map(why -> VoteRefusals.sharedLogin(request, "I did nothing.", why));
+    }
+
+    /// Returns why a `resume` or `retry` from this account does not count under a rule that demands the terminal.
+    public static Optional<Refusal> refuseOutsideTerminal(Request request, String account, String word) {
+        return request.rule().terminalApproval() && !TerminalApproval.isTerminalAccount(account)
+                ? VoteRefusals.commandOutsideTerminal(request, word)
+                : Optional.empty();
     }
 
     private static Stream<Map.Entry<String, String>> voterAccounts(List<Vote> votes) {

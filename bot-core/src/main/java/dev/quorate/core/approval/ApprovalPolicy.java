@@ -39,9 +39,9 @@ public record ApprovalPolicy(Map<Risk, Rule> rules, Map<ClusterName, ApprovalPol
         var oncall = Set.of("etcd-oncall");
         var quarter = Duration.ofMinutes(15);
         return new ApprovalPolicy(Map.of(
-                Risk.CHANGING, new Rule(1, oncall, quarter, false, false),
-                Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false),
-                Risk.DISASTER, new Rule(2, oncall, quarter, true, true)));
+                Risk.CHANGING, new Rule(1, oncall, quarter, false, false, false),
+                Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false, false),
+                Risk.DISASTER, new Rule(2, oncall, quarter, true, true, false)));
     }
 
     /// Returns the rules that apply in this cluster.

@@ -35,13 +35,27 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
 
     /// What is still missing after these votes: `needs 1 more approval from etcd-oncall (not alice)`.
     public String describeNeededVotes(List<Vote> votes) {
-        return "needs " + describeMissingVotes(votes) + " from " + approverGroups() + " (not " + asker() + ")";
+        return "needs " + describeMissingVotes(votes) + " from " + approverGroups() + " (not " + asker() + ")"
+                + describePlace(votes);
+    }
+
+    private String describePlace(List<Vote> votes) {
+        if (TerminalApproval.isNext(this, votes)) {
+            return ", in the terminal";
+        }
+        return TerminalApproval.isMissing(this, votes) ? ", one of them in the terminal" : "";
+    }
+
+    /// How many more people must approve.
+    public int countMissingVotes(List<? extends Vote> votes) {
+        var given = Vote.approvals(votes).stream().map(Vote::person).distinct().count();
+        return (int) Math.max(0, rule.approvals() - given);
     }
 
     /// `1 approval`, or `1 more approval`.
     public String describeMissingVotes(List<Vote> votes) {
-        var given = Vote.approvals(votes).stream().map(Vote::person).distinct().count();
-        return Amounts.count(Math.max(1, rule.approvals() - given), given > 0 ? "more approval" : "approval");
+        return Amounts.count(
+                Math.max(1, countMissingVotes(votes)), Vote.approvals(votes).isEmpty() ? "approval" : "more approval");
     }
 
     /// `etcd-oncall or platform-leads`.

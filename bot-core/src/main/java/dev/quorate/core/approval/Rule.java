@@ -5,8 +5,14 @@ import java.util.List;
 import java.util.Set;
 
 /// The policy for one risk. It says how many people of which groups must approve, and how soon. It may also require a
-/// reason, or that the approver types the cluster's name.
-public record Rule(int approvals, Set<String> from, Duration expires, boolean reason, boolean typeClusterName) {
+/// reason, that the approver types the cluster's name, or that one approval comes from the terminal.
+public record Rule(
+        int approvals,
+        Set<String> from,
+        Duration expires,
+        boolean reason,
+        boolean typeClusterName,
+        boolean terminalApproval) {
     public Rule {
         from = Set.copyOf(from);
         if (approvals < 1 || from.isEmpty() || expires.isNegative() || expires.isZero()) {

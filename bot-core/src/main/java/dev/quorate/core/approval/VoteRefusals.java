@@ -107,6 +107,22 @@ final class VoteRefusals {
                 "Another person must approve the plan.");
     }
 
+    static Optional<Refusal> approvalOutsideTerminal(Request request, List<Vote> countedVotes) {
+        return refuse(
+                RefusalCode.WRONG_ROOM,
+                "The policy demands that one approval of this plan comes from the terminal, and not from a chat"
+                        + " service.",
+                TerminalApproval.HOW + " `" + ApprovalDecision.approveCommand(request, countedVotes) + "`.");
+    }
+
+    static Optional<Refusal> commandOutsideTerminal(Request request, String word) {
+        return Optional.of(new Refusal(
+                RefusalCode.WRONG_ROOM,
+                "I did nothing.",
+                "The policy demands that this run is continued from the terminal, and not from a chat service.",
+                TerminalApproval.HOW + " `" + word + " " + shortDigest(request) + "`."));
+    }
+
     static Optional<Refusal> wrongClusterNamed(Request request, List<Vote> countedVotes, ClusterName named) {
         var cluster = request.plan().ask().cluster();
         return refuse(

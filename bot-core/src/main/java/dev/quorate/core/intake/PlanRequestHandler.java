@@ -127,10 +127,25 @@ public record PlanRequestHandler(
                 preview(incoming, denials.addTo(plan, incoming.text()), queue, attempt.seen());
             }
             case Plan plan -> {
+                var shortage = new ApproverShortage(
+                                people, notifier, queue.inventory().rooms())
+                        .findRefusal(plan, policy.ruleFor(plan), formatCommand(incoming, plan, planRequest));
+                if (shortage.isPresent()) {
+                    notifier.refuseInRoom(incoming, shortage.get());
+                    return;
+                }
                 var explained = addMissingReason(plan, planRequest, attempt.seen(), queue.cluster());
                 propose(incoming, denials.addTo(explained, incoming.text()), queue);
             }
         }
+    }
+
+    /// Returns the request as one would type it in this room, without its reason.
+    private String formatCommand(IncomingMessage incoming, Plan plan, ParsedCommand.PlanRequest request) {
+        var ask = plan.ask();
+        var phrase = planning.findRunbook(request).phrase();
+        return new Ask(ask.runbook(), ask.cluster(), request.slots(), Optional.empty(), ask.asker()).words(phrase)
+                + (rooms.clusters(incoming).size() > 1 ? " on " + ask.cluster() : "");
     }
 
     /// An advised command has no `because`. Some findings need facts that no runbook reads, so if the plan's own

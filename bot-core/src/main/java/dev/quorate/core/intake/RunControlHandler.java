@@ -116,6 +116,7 @@ public final class RunControlHandler {
                 var refusal = holder.isEmpty()
                         ? Optional.of(refuseNoRun(queue))
                         : whyNotAllowed(holder.get(), control.order(), person.get(), commandNumber)
+                                .or(() -> refuseOutsideTerminal(holder.get(), control.order(), incoming))
                                 .or(() -> refuseSelfApproval(holder.get(), control.order(), person.get()))
                                 .or(() -> refuseSharedLogin(holder.get(), control.order(), person.get(), incoming))
                                 .or(() -> doubt)
@@ -237,6 +238,14 @@ public final class RunControlHandler {
         return isConsent(action)
                 ? ApprovalEligibility.refuseSharedLogin(
                         run.request(), run.votes(), run.support(), person.name(), account)
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> refuseOutsideTerminal(
+            RunProgress run, RunAction action, IncomingMessage incoming) {
+        return isConsent(action)
+                ? ApprovalEligibility.refuseOutsideTerminal(
+                        run.request(), incoming.account().toString(), commandWord(action))
                 : Optional.empty();
     }
 

@@ -1,12 +1,15 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.run.RunState;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The buttons for each state, labeled with a verb and its object. There are none if there is nothing to decide.
@@ -25,13 +28,7 @@ public final class CardButtons {
     /// - `showsEveryStep`: whether the card shows every step
     public static List<CardButton> of(Card card, boolean showsEveryStep) {
         return switch (card.state()) {
-            case WAITING ->
-                List.of(
-                        new CardButton(chooseApproveButton(card, showsEveryStep), "Approve", Emphasis.PRIMARY),
-                        new CardButton(ButtonId.DENY, "Deny", Emphasis.DANGER),
-                        new CardButton(ButtonId.EXPLAIN, "Explain", Emphasis.PLAIN),
-                        new CardButton(ButtonId.PLAN, "Show commands", Emphasis.PLAIN),
-                        new CardButton(ButtonId.RECHECK, "Re-check cluster", Emphasis.PLAIN));
+            case WAITING -> listWhileWaiting(card, showsEveryStep);
             case RUNNING ->
                 card.now().stopping() ? List.of() : List.of(new CardButton(ButtonId.STOP, "Stop run", Emphasis.DANGER));
             case STOPPED -> List.of(new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY), ABORT_BUTTON);
@@ -41,6 +38,30 @@ public final class CardButtons {
     }
 
     private static final CardButton ABORT_BUTTON = new CardButton(ButtonId.ABORT, "Abort run", Emphasis.DANGER);
+
+    private static List<CardButton> listWhileWaiting(Card card, boolean showsEveryStep) {
+        var buttons = new ArrayList<>(List.of(
+                new CardButton(ButtonId.DENY, "Deny", Emphasis.DANGER),
+                new CardButton(ButtonId.EXPLAIN, "Explain", Emphasis.PLAIN),
+                new CardButton(ButtonId.PLAN, "Show commands", Emphasis.PLAIN),
+                new CardButton(ButtonId.RECHECK, "Re-check cluster", Emphasis.PLAIN)));
+        if (!needsTerminal(card)) {
+            buttons.addFirst(new CardButton(chooseApproveButton(card, showsEveryStep), "Approve", Emphasis.PRIMARY));
+        }
+        return List.copyOf(buttons);
+    }
+
+    /// Whether the plan waits for an approval that no chat service can give.
+    static boolean needsTerminal(Card card) {
+        return card.state() == RunState.WAITING && TerminalApproval.isNext(card.request(), card.votes());
+    }
+
+    /// Says how to give the approval that only the terminal can give.
+    static Line describeTerminalApproval(Card card) {
+        return Line.of("")
+                .andWithBackticks(TerminalApproval.HOW + " `"
+                        + ApprovalDecision.approveCommand(card.request(), card.votes()) + "`");
+    }
 
     private static ButtonId chooseApproveButton(Card card, boolean showsEveryStep) {
         if (!showsEveryStep) {
@@ -101,6 +122,9 @@ public final class CardButtons {
     /// Returns the choices as commands to type, for a chat without buttons.
     public static Line asTypedCommands(Card card) {
         var plan = card.plan().digest().brief();
+        if (needsTerminal(card)) {
+            return describeTerminalApproval(card).and(", or reply with ").andCode("deny " + plan + " because ...");
+        }
         var words = switch (card.state()) {
             case WAITING ->
                 List.of(ApprovalDecision.approveCommand(card.request(), card.votes()), "deny " + plan + " because ...");

@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.run.RunState;
@@ -20,6 +21,9 @@ public final class CardFooter {
 
     private static String describeTypedCommand(Card card) {
         var command = ApprovalDecision.approveCommand(card.request(), card.votes());
-        return " Instead of clicking, mention me and type: " + command + (command.endsWith(".") ? "" : ".");
+        var how = CardButtons.needsTerminal(card)
+                ? TerminalApproval.HOW.replace("`", "")
+                : "Instead of clicking, mention me and type";
+        return " " + how + ": " + command + (command.endsWith(".") ? "" : ".");
     }
 }

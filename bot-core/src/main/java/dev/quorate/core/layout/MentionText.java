@@ -36,11 +36,16 @@ public final class MentionText {
                 .andTime(card.request().expires())
                 .and(". Read it, then mention me and type ")
                 .andCode("deny " + plan + " because ...")
-                .and(" or ")
-                .andCode(approveCommand(card));
+                .and(
+                        CardButtons.needsTerminal(card)
+                                ? votePrompt(card)
+                                : Line.of(" or ").andCode(approveCommand(card)));
     }
 
     private static Line votePrompt(Card card) {
+        if (CardButtons.needsTerminal(card)) {
+            return Line.of(". ").and(CardButtons.describeTerminalApproval(card));
+        }
         return Line.of(". Read the plan, then approve or deny. To approve by typing, mention me and type ")
                 .andCode(approveCommand(card));
     }

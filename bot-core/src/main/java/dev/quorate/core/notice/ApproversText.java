@@ -49,7 +49,7 @@ public final class ApproversText {
         for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
             var rule = policy.ruleFor(risk);
             lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
-                    + rule.groupNames()
+                    + rule.groupNames() + (rule.terminalApproval() ? ", including one in the terminal" : "")
                     + people.map(all -> ": " + listApprovers(rule, all)).orElse("") + ".");
         }
         return lines;

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -11,8 +12,6 @@ import java.util.stream.Stream;
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
 /// The card shows the steps in between; the record and `--json` have all of them.
 public final class ThreadNoticeFilter {
-    private static final String TERMINAL_ACCOUNTS = "unix";
-
     private ThreadNoticeFilter() {}
 
     /// `notices` is every notice of the event.
@@ -76,7 +75,7 @@ public final class ThreadNoticeFilter {
     /// line of its own. Only the whole last line has the checkpoint.
     public static List<Notice> abridgeForTerminal(
             RunEvent event, RunProgress before, RunProgress now, List<Notice> notices) {
-        var thread = select(event, before, now, TERMINAL_ACCOUNTS, "\nhealth: ", notices);
+        var thread = select(event, before, now, TerminalApproval.ACCOUNT_KIND, "\nhealth: ", notices);
         Function<Notice, Notice> abridged = whole -> {
             var shown = thread.stream().filter(whole.getClass()::isInstance).findFirst();
             return new Notice.Abridged(whole, shown.map(Notice::text).orElse(""));

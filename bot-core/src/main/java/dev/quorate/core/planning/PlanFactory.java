@@ -51,7 +51,7 @@ public record PlanFactory(List<Runbook> runbooks) {
         return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
     }
 
-    Runbook findRunbook(ParsedCommand.PlanRequest planRequest) {
+    public Runbook findRunbook(ParsedCommand.PlanRequest planRequest) {
         return runbooks.stream()
                 .filter(known -> known.name().equals(planRequest.runbook()))
                 .findFirst()

@@ -93,6 +93,11 @@ final class RunProgressBuilder {
         switch (entry.event()) {
             case RunEvent.Proposed _ -> throw new IllegalArgumentException(run + " was proposed twice");
             case RunEvent.Voted(var vote, _) -> {
+                if (vote instanceof Vote.Yes) {
+                    // An approval from the terminal replaces the same person's approval from a chat.
+                    votes.removeIf(earlier ->
+                            earlier instanceof Vote.Yes && earlier.person().equals(vote.person()));
+                }
                 votes.add(vote);
                 support = vote instanceof Vote.Yes
                         ? support.withPerson(vote.person(), vote.account())

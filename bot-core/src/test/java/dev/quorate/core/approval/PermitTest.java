@@ -28,7 +28,7 @@ class PermitTest {
 
     @Test
     void a_request_says_how_many_of_whom_it_needs_and_who_does_not_count() {
-        var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false);
+        var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false, false);
         var request = new Request(Plans.replace(), rule, ApprovalDecisionTest.POSTED, ApprovalDecisionTest.SOON);
         assertThat(request.describeNeededVotes()).isEqualTo("needs 2 approvals from etcd-oncall or sre (not alice)");
     }

@@ -8,6 +8,7 @@ import dev.quorate.chat.discord.inbound.DiscordGateway;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.chats.ChatKind.RequiredKey;
 import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
@@ -32,7 +33,9 @@ record DiscordService(
             "discord",
             new ChatKind.IdFormat(ID, "a user id such as \"80351110224678912\""),
             new ChatKind.IdFormat(ID, "discord:1098765432109876543"),
-            "{token-file: discord-token, guilds: [\"290926798626357999\"]}",
+            _ -> List.of(
+                    RequiredKey.of("token-file", "discord-token", "the bot's token"),
+                    new RequiredKey("guilds", "", "the id of your Discord server", true)),
             DiscordService::read);
 
     DiscordService {

@@ -7,6 +7,7 @@ import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.chats.ChatKind.RequiredKey;
 import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
@@ -25,7 +26,9 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
             "mattermost",
             new ChatKind.IdFormat(ID, "a user id such as 9tq4xk1mfjg6ursb3hzw8ycdoe"),
             new ChatKind.IdFormat(ID, "mattermost:4xp9fdt77pncbef59f4k1qe83o"),
-            "{url: \"https://chat.example.com\", token-file: mattermost-token}",
+            _ -> List.of(
+                    RequiredKey.of("url", "", "the address of your Mattermost server"),
+                    RequiredKey.of("token-file", "mattermost-token", "the bot account's token")),
             MattermostService::read);
 
     private static ChatService read(YamlField field) {

@@ -8,6 +8,7 @@ import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.chats.ChatKind.RequiredKey;
 import dev.quorate.deploy.yaml.CaFileSetting;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
@@ -25,7 +26,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
             "slack",
             new ChatKind.IdFormat(Pattern.compile("[UW][A-Z0-9]{2,20}"), "a member id such as U024BE7LH"),
             new ChatKind.IdFormat(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
-            "{mode: socket, bot-token-file: slack-bot, app-token-file: slack-app}",
+            SlackService::listRequiredKeys,
             SlackService::read);
 
     private static final List<String> KEYS = List.of(
@@ -46,6 +47,15 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
             var host = listen.substring(0, colon).replaceAll("^\\[|]$", "");
             return new InetSocketAddress(host, Integer.parseInt(listen.substring(colon + 1)));
         }
+    }
+
+    private static List<RequiredKey> listRequiredKeys(Map<String, String> given) {
+        return List.of(
+                RequiredKey.of("mode", "socket", "socket or http"),
+                RequiredKey.of("bot-token-file", "slack-bot", "the bot token (xoxb-...)"),
+                "http".equals(given.get("mode"))
+                        ? RequiredKey.of("signing-secret-file", "slack-signing", "the signing secret")
+                        : RequiredKey.of("app-token-file", "slack-app", "the app-level token (xapp-...)"));
     }
 
     private static ChatService read(YamlField field) {

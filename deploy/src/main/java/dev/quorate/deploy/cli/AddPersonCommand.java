@@ -8,7 +8,6 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ChatSettings;
 import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.serve.ReloadSocket;
 import dev.quorate.deploy.setup.NewPerson;
 import dev.quorate.deploy.setup.PersonAdder;
 import dev.quorate.deploy.setup.SetupException;
@@ -28,15 +27,18 @@ record AddPersonCommand(Path config, NewPerson person, CommandOutput streams) im
         return switch (new PersonAdder(config).add(person)) {
             case PersonAdder.Listed(var configuration, var isChanged) ->
                 streams.print(describe(configuration, isChanged));
-            case PersonAdder.NotEdited(var why, var additions) -> {
-                var code = streams.fail(InitNextSteps.describeRefusedEdit(config, why));
-                additions.forEach(addition -> {
-                    streams.print(List.of(""));
-                    streams.print(addition.describe());
-                });
-                yield code;
-            }
+            case PersonAdder.NotEdited refusal -> printRefusal(config, refusal, streams);
         };
+    }
+
+    /// Prints the lines to add by hand, and returns the exit code.
+    static int printRefusal(Path config, PersonAdder.NotEdited refusal, CommandOutput streams) {
+        var code = streams.fail(InitNextSteps.describeRefusedEdit(config, refusal.why()));
+        refusal.additions().forEach(addition -> {
+            streams.print(List.of(""));
+            streams.print(addition.describe());
+        });
+        return code;
     }
 
     private List<String> describe(Configuration configuration, boolean isChanged) {
@@ -49,13 +51,15 @@ record AddPersonCommand(Path config, NewPerson person, CommandOutput streams) im
                 + (groups.isEmpty() ? "" : ", as a member of " + Amounts.list(groups)) + "."));
         PolicyCheck.listWarnings(configuration).forEach(warning -> lines.add(warning.format()));
         lines.add("");
-        person.login()
-                .ifPresent(login -> configuration
-                        .chats()
-                        .console()
-                        .ifPresentOrElse(
-                                console -> lines.addAll(describeConsole(login, console)),
-                                () -> lines.add("This bot has no console, so " + name + " needs a chat account.")));
+        if (person.hasAnotherLogin()) {
+            var login = person.login().orElseThrow();
+            configuration
+                    .chats()
+                    .console()
+                    .ifPresentOrElse(
+                            console -> lines.addAll(describeConsole(login, console)),
+                            () -> lines.add("This bot has no console, so " + name + " needs a chat account."));
+        }
         for (var account : person.accounts()) {
             if (!account.chat().equals("unix")) {
                 lines.add(
@@ -63,16 +67,11 @@ record AddPersonCommand(Path config, NewPerson person, CommandOutput streams) im
                                 ? "To test the account, " + name + " says `whoami` to the bot in " + account.chat()
                                         + "."
                                 : "The " + account.chat() + " account works only after you add " + account.chat()
-                                        + " to the section `chats`.");
+                                        + " with `quorate init --add-chat " + account.chat() + ":CHANNEL`.");
             }
         }
         lines.add("");
-        if (ReloadSocket.isBotRunning(config)) {
-            lines.add("The bot is running, and reads the file only when it is told to.");
-            lines.add("next: " + Usage.commandLineFor("reload", config));
-        } else {
-            lines.add("The bot is not running. It reads the file when it starts.");
-        }
+        lines.addAll(new InitNextSteps(config).describeReload());
         return lines;
     }
 

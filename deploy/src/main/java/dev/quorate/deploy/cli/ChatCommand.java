@@ -2,6 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.client.ClientOptions;
 import dev.quorate.chat.console.client.ConsoleClient;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -9,14 +10,18 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.StandardInput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.setup.SharedSocketFolder;
+import dev.quorate.deploy.yaml.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// `quorate chat`: finds the socket and hands over to the console's own client.
 public record ChatCommand(Arguments given, CommandOutput streams) implements Command {
     private static final int MAX_TIMEOUT_SECONDS = 7 * 24 * 3600;
+    private static final int MAX_SOCKETS = 10;
 
     private static final Option<Path> SOCKET =
             Option.file("--socket", "The bot's socket. Default: the configured one.");
@@ -68,9 +73,7 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
                 .isPresent()) {
             throw given.usageError("--timeout must be 1 to " + MAX_TIMEOUT_SECONDS + " seconds.");
         }
-        var socket = given.get(SOCKET)
-                .orElseGet(
-                        () -> ConfigurationFile.readConsole(given.configFile()).socket());
+        var socket = given.get(SOCKET).orElseGet(this::readSocket);
         return new ClientOptions(
                 socket,
                 given.get(ROOM),
@@ -84,6 +87,33 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
                 CommandOutput.hasColor(),
                 Optional.of(stateFolder().resolve("history")),
                 ClientOptions.RECONNECT_TIMEOUT);
+    }
+
+    private Path readSocket() {
+        try {
+            return ConfigurationFile.readConsole(given.configFile()).socket();
+        } catch (ConfigException e) {
+            throw given.has(Option.CONFIG) ? e : addSharedSockets(e, SharedSocketFolder.DEFAULT);
+        }
+    }
+
+    /// A colleague's configuration is in a home directory that this user cannot enter. The user chooses the socket,
+    /// because anybody on the machine can open one that looks like a bot's.
+    static ConfigException addSharedSockets(ConfigException cause, SharedSocketFolder folder) {
+        var lines = new ArrayList<>(cause.lines());
+        var sockets = folder.listSockets();
+        sockets.entrySet().stream()
+                .limit(MAX_SOCKETS)
+                .forEach(socket -> lines.addAll(List.of(
+                        TextEscaper.escapeLine(
+                                "To talk to the bot that " + socket.getValue() + " runs on this machine:"),
+                        TextEscaper.escapeLine("  quorate chat --socket " + Usage.quotePath(socket.getKey())))));
+        if (sockets.isEmpty()) {
+            lines.add("If a colleague runs the bot on this machine, ask them to start it, after `quorate init"
+                    + " --add-person "
+                    + System.getProperty("user.name") + "`.");
+        }
+        return new ConfigException(lines);
     }
 
     /// Returns Quorate's folder in the XDG state directory.

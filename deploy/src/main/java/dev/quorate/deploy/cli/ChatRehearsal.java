@@ -1,13 +1,18 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.approval.Vote;
 import dev.quorate.core.delivery.channel.QuorumPictureSender;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.cli.RehearsalCalls.Call;
@@ -22,8 +27,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Plays one repair in a real chat, with the adapter, the engine and the approval rules of `serve`. It is given only
-/// the chat's settings, so it can reach neither a real cluster nor the real store.
+/// Plays one failure and its repair in a real chat, with the adapter, the watch, the engine and the approval rules of
+/// `serve`. It is given only the chat's settings, so it can reach neither a real cluster nor the real store.
 final class ChatRehearsal implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration CHAT_TIMEOUT = Duration.ofMinutes(2);
@@ -53,10 +58,11 @@ final class ChatRehearsal implements AutoCloseable {
         }
     }
 
-    private final RehearsalPeople people = new RehearsalPeople();
     private final RehearsalCalls calls = new RehearsalCalls();
-    private final Store store = new MemoryAuditRecord()
-            .toStoreNumberedAfter(ThreadLocalRandom.current().nextInt(MIN_OUTBOX_NUMBER, 2 * MIN_OUTBOX_NUMBER));
+    private final Store store = createStore();
+    private final RehearsalPeople people;
+    private final RehearsalHandover handover;
+    private final RehearsalCluster cluster;
     private final ChatService service;
     private final Place room;
     private final Clock clock;
@@ -65,13 +71,17 @@ final class ChatRehearsal implements AutoCloseable {
     private final SimulatedColleague colleague;
     private final ChatService.Connection connection;
 
-    ChatRehearsal(ChatService service, Place room, Clock clock, Consumer<String> printer) throws IOException {
+    ChatRehearsal(ChatService service, Place room, RehearsalHandover handover, Clock clock, Consumer<String> printer)
+            throws IOException {
+        this.handover = handover;
         this.service = service;
         this.room = room;
         this.clock = clock;
         this.printer = printer;
-        engine = RehearsalBot.createEngineForChat(
-                List.of(SimulatedColleague.PLACE.room(), room.room()), people, store, clock);
+        people = new RehearsalPeople(handover.personName());
+        cluster = new RehearsalCluster(RehearsalBot.NAME, 3, clock);
+        var inventory = cluster.inventory(List.of(room.room(), SimulatedColleague.PLACE.room()));
+        engine = RehearsalBot.createEngine(cluster, inventory, people, store, clock);
         colleague = new SimulatedColleague(engine, printer);
         var decorator = new RehearsalDecorator(room, calls);
         var dependencies = new ChatService.Dependencies(
@@ -79,6 +89,12 @@ final class ChatRehearsal implements AutoCloseable {
         connection = service.connect(dependencies, engine);
         engine.connect(List.of(colleague, connection.chat()));
         engine.recover();
+    }
+
+    private static Store createStore() {
+        var memory = new MemoryAuditRecord()
+                .toStoreNumberedAfter(ThreadLocalRandom.current().nextInt(MIN_OUTBOX_NUMBER, 2 * MIN_OUTBOX_NUMBER));
+        return new Store(memory.auditRecord(), new ButtonlessOutbox(memory.outbox()), memory.inbox());
     }
 
     /// Prints the report however the rehearsal ends, and returns the exit code.
@@ -118,7 +134,32 @@ final class ChatRehearsal implements AutoCloseable {
         }
     }
 
+    /// Lets a member die before the eyes of the watch, and waits until the channel has the call. If that fails, the
+    /// plan will not appear either, and the report names the reason.
+    private void playFailure() throws InterruptedException {
+        engine.watch().runOneRound();
+        printer.accept("etcd on 10.0.1.2 dies, and its disk is wiped. The bot tells the channel why.");
+        cluster.wipeMemberData(2);
+        engine.watch().start();
+        var _ = await(RehearsalBot.MAX_WAIT, () -> colleague.hasSeen(Notice.Incident.Stage.BEGUN));
+        var invitation =
+                "Before you approve, mention me and ask `" + String.join("` or `", RehearsalBot.QUESTIONS) + "`";
+        awaitDelivery();
+        engine.announce("A simulated colleague will now ask for the repair. " + invitation);
+        awaitDelivery();
+    }
+
+    /// A chat may send a card before the messages that were written earlier.
+    private void awaitDelivery() throws InterruptedException {
+        var _ = await(RehearsalBot.MAX_WAIT, () -> isDelivered() || calls.hasFailure());
+    }
+
+    private boolean isDelivered() {
+        return store.outbox().pending(room.chat(), 0, 1).isEmpty();
+    }
+
     private Ending playRepair() throws InterruptedException {
+        playFailure();
         printer.accept("A simulated colleague asks: " + RehearsalBot.REQUEST);
         colleague.sendOnce(RehearsalBot.REQUEST);
         if (!awaitRepair(CHAT_TIMEOUT, run -> connection.chat().showsWholePlan(run.run()))) {
@@ -127,9 +168,14 @@ final class ChatRehearsal implements AutoCloseable {
         listWarnings().forEach(printer);
         var plan = findRepair().orElseThrow().digest().brief();
         var how = service.hasButtons() ? "Click Approve there, or mention" : "Mention";
+        printer.accept("Mention the bot, and try two questions: " + String.join("  ", RehearsalBot.QUESTIONS));
         printer.accept("The plan is in the channel. " + how + " the bot and type: approve " + plan);
         var _ = awaitRepair(RUN_TIMEOUT, run -> run.state().isOver());
-        return switch (findRepair().orElseThrow().state()) {
+        var state = findRepair().orElseThrow().state();
+        if (state == RunState.DONE) {
+            var _ = await(RehearsalBot.MAX_WAIT, () -> colleague.hasSeen(Notice.Incident.Stage.OVER));
+        }
+        return switch (state) {
             case DONE -> Ending.DONE;
             case DENIED -> Ending.DENIED;
             case WAITING, EXPIRED -> Ending.EXPIRED;
@@ -145,7 +191,7 @@ final class ChatRehearsal implements AutoCloseable {
                 var runs = listRuns();
                 runs.forEach(colleague::cancelRun);
                 return runs.stream().allMatch(run -> run.state().isOver())
-                        && store.outbox().pending(room.chat(), 0, 1).isEmpty()
+                        && isDelivered()
                         && runs.stream().noneMatch(this::isPicturePending);
             });
         } catch (InterruptedException _) {
@@ -170,13 +216,14 @@ final class ChatRehearsal implements AutoCloseable {
         }
         lines.addAll(calls.formatLines(service.hasButtons()));
         lines.addAll(listWarnings());
-        lines.addAll(
-                List.of("", "These lines are for your configuration. Choose the names, and add your colleagues.", ""));
-        lines.addAll(people.toYaml());
-        lines.addAll(List.of(
-                "defaults:",
-                "  rooms: [\"" + room.room() + "\"]   # if a cluster has its own rooms, add it there",
-                ""));
+        findRepair().stream()
+                .flatMap(run -> Vote.approvals(run.votes()).stream())
+                .findFirst()
+                .ifPresent(vote -> {
+                    lines.add("");
+                    lines.addAll(handover.describe(People.Account.of(vote.account())));
+                });
+        lines.add("");
         var hasPassed = ending == Ending.DONE && isDelivered && !calls.hasFailure();
         lines.add("next: " + chooseNextStep(hasPassed));
         lines.forEach(printer);
@@ -192,7 +239,7 @@ final class ChatRehearsal implements AutoCloseable {
     private String chooseNextStep(boolean hasPassed) {
         var page = "docs/start/" + room.chat() + ".md";
         if (hasPassed) {
-            return "add these lines and the `chats` section to the bot's configuration (" + page + ")";
+            return "run the command above";
         }
         if (calls.hasFailure()) {
             return "correct what failed (" + page + "), and run this command again";

@@ -12,8 +12,10 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFinder;
 import dev.quorate.deploy.setup.ConfigurationEditor;
 import dev.quorate.deploy.setup.ConnectionOptions;
+import dev.quorate.deploy.setup.NewChat;
 import dev.quorate.deploy.setup.NewPerson;
 import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
@@ -47,6 +49,10 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     + " printed.");
     private static final Option<String> ADD_PERSON =
             Option.text("--add-person", "LOGIN", "Add a colleague to the configuration, who can then ask and approve.");
+    private static final Option<String> ADD_CHAT = Option.text(
+            "--add-chat",
+            "CHAT:ID",
+            "Add this channel of Slack, Discord or Mattermost to a new or an existing configuration.");
     private static final Option<String> ACCOUNTS = Option.text(
             "--accounts",
             "ACCOUNTS",
@@ -66,11 +72,25 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
             .withOptions(EtcdOptions.ALL)
             .withOptions(
-                    CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, ADD_SSH, EDIT, TUNNEL, ADD_PERSON, ACCOUNTS, GROUPS)
+                    CONFIG,
+                    NAME,
+                    PEOPLE,
+                    SSH_USER,
+                    TRUST,
+                    NO_SSH,
+                    ADD_SSH,
+                    EDIT,
+                    TUNNEL,
+                    ADD_PERSON,
+                    ACCOUNTS,
+                    GROUPS,
+                    ADD_CHAT,
+                    ChatOptions.SET)
             .withOperands(ENDPOINT)
             .withExamples(
                     "init --no-ssh 10.0.1.1:2379",
                     "init --add-person bob",
+                    "init --add-chat slack:C024BE91L --add-person bob --accounts slack:U024BE7LH",
                     "init --add-ssh",
                     "init 10.0.1.1:2379",
                     "init -n store --statefulset etcd --tls-secret etcd-client",
@@ -80,11 +100,18 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        if (given.has(ADD_PERSON)) {
-            return addPerson();
-        }
-        if (given.has(ACCOUNTS) || given.has(GROUPS)) {
+        if (!given.has(ADD_PERSON) && (given.has(ACCOUNTS) || given.has(GROUPS))) {
             throw given.usageError("--accounts and --groups need --add-person.");
+        }
+        if (given.has(ADD_CHAT) ? given.has(ADD_SSH) : given.has(ChatOptions.SET)) {
+            throw given.usageError("--set needs --add-chat, which cannot be combined with --add-ssh.");
+        }
+        var chat = given.get(ADD_CHAT).map(room -> ChatOptions.parse(given, ADD_CHAT, room));
+        if (chat.isPresent() && !ConfigurationFinder.isBlank(findConfigToEditOrWrite())) {
+            return addChat(chat.get());
+        }
+        if (chat.isEmpty() && given.has(ADD_PERSON)) {
+            return addPerson();
         }
         if (given.has(EDIT) && !given.has(ADD_SSH)) {
             throw given.usageError("--edit needs --add-ssh.");
@@ -94,9 +121,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 && connectionOptions().endpoints().isPresent()) {
             throw given.usageError("--statefulset names the cluster, so leave out the endpoint.");
         }
-        var config = given.has(ADD_SSH)
-                ? findConfig()
-                : given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Usage.LOCAL_CONFIG);
+        var config = given.has(ADD_SSH) ? findConfig() : chooseNewConfig();
         if (given.has(ADD_SSH)) {
             // A missing file is the cause to name, and not that its folder is closed.
             var _ = ConfigurationFile.readText(config);
@@ -106,8 +131,19 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         if (given.has(ADD_SSH)) {
             return addSsh(setup, config);
         }
+        // A missing token must show before the configuration is written.
+        return writeNew(setup, config, chat.isPresent() ? Optional.of(chat.get().complete(streams.dialog())) : chat);
+    }
+
+    private int writeNew(SetupWizard setup, Path config, Optional<NewChat> chat)
+            throws InterruptedException, SetupException {
         streams.print(List.of("Looking for etcd ..."));
         var result = setup.write(connectionOptions(), clock);
+        if (chat.isPresent()
+                && new AddChatCommand(config, chat.get(), Optional.empty(), parsePerson(), streams).edit()
+                        != ExitCode.GOOD) {
+            return ExitCode.BAD;
+        }
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
@@ -117,7 +153,16 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
-        return streams.print(new InitNextSteps(config).describeNewConfiguration(result));
+        return streams.print(new InitNextSteps(config).describeNewConfiguration(result, chat.map(NewChat::kind)));
+    }
+
+    private Path chooseNewConfig() {
+        return given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Usage.LOCAL_CONFIG);
+    }
+
+    /// With an endpoint, a user other than root means a bot of their own, even if the machine has one.
+    private Path findConfigToEditOrWrite() {
+        return connectionOptions().endpoints().isPresent() ? chooseNewConfig() : findConfig();
     }
 
     /// A user other than root cannot change the machine's file, so the local one comes first.
@@ -128,13 +173,30 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     }
 
     private int addPerson() throws SetupException {
-        var allowed = List.<Option<?>>of(ADD_PERSON, ACCOUNTS, GROUPS, CONFIG);
-        if (given.get(ENDPOINT).isPresent()
-                || USAGE.options().stream().anyMatch(option -> given.has(option) && !allowed.contains(option))) {
+        if (!hasOnly(List.of(ADD_PERSON, ACCOUNTS, GROUPS, CONFIG))) {
             throw given.usageError("--add-person takes one person, and only --accounts, --groups and --config.");
         }
-        var person = NewPerson.parse(given.get(ADD_PERSON).orElse(""), given.get(ACCOUNTS), given.get(GROUPS));
-        return new AddPersonCommand(findConfig(), person, streams).run();
+        return new AddPersonCommand(findConfig(), parsePerson().orElseThrow(), streams).run();
+    }
+
+    private int addChat(NewChat chat) throws SetupException {
+        var config = findConfigToEditOrWrite();
+        if (!hasOnly(List.of(ADD_CHAT, ChatOptions.SET, NAME, ADD_PERSON, ACCOUNTS, GROUPS, CONFIG))) {
+            throw given.usageError(config
+                    + " exists already. Leave out the endpoint, --no-ssh and the other options for a new cluster.");
+        }
+        return new AddChatCommand(config, chat, given.get(NAME), parsePerson(), streams).run();
+    }
+
+    private boolean hasOnly(List<Option<?>> allowed) {
+        return given.get(ENDPOINT).isEmpty()
+                && USAGE.options().stream().filter(given::has).allMatch(allowed::contains);
+    }
+
+    private Optional<NewPerson> parsePerson() throws SetupException {
+        return given.has(ADD_PERSON)
+                ? Optional.of(NewPerson.parse(given.get(ADD_PERSON).orElse(""), given.get(ACCOUNTS), given.get(GROUPS)))
+                : Optional.empty();
     }
 
     private int addSsh(SetupWizard setup, Path config) throws InterruptedException, SetupException {
@@ -197,10 +259,11 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 .orElse(connectionOptions);
     }
 
-    private SetupWizard.Choices setupChoices() {
+    private SetupWizard.Choices setupChoices() throws SetupException {
+        var login = parsePerson().flatMap(NewPerson::login);
         return new SetupWizard.Choices(
                 given.get(NAME),
-                given.get(PEOPLE),
+                given.get(PEOPLE).or(() -> login),
                 given.get(SSH_USER),
                 given.get(TRUST),
                 given.has(NO_SSH),

@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.serve.ReloadSocket;
 import dev.quorate.deploy.setup.SetupWizard;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The last screen of `quorate init`: what the bot will be able to do, and the commands to run next.
 record InitNextSteps(Path config) {
 
-    List<String> describeNewConfiguration(SetupWizard.Result result) {
+    List<String> describeNewConfiguration(SetupWizard.Result result, Optional<ChatKind> chat) {
         var lines = new ArrayList<>(List.of(
                 "",
                 (result.role().isPresent() ? "Nothing in Kubernetes" : "No host")
@@ -43,6 +46,7 @@ record InitNextSteps(Path config) {
                     "To add the second person, who approves your repairs:",
                     "  " + Usage.commandLineFor("init --add-person LOGIN", config)));
         }
+        chat.ifPresent(kind -> lines.addAll(describeChatColleague(kind)));
         if (result.access().isEmpty() && result.role().isEmpty()) {
             lines.addAll(List.of(
                     "",
@@ -129,6 +133,23 @@ record InitNextSteps(Path config) {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    List<String> describeReload() {
+        return ReloadSocket.isBotRunning(config)
+                ? List.of(
+                        "The bot is running, and reads the file only when it is told to.",
+                        "next: " + Usage.commandLineFor("reload", config))
+                : List.of("The bot is not running. It reads the file when it starts.");
+    }
+
+    /// Says how to add somebody who approves in this chat.
+    List<String> describeChatColleague(ChatKind chat) {
+        return List.of(
+                "",
+                "To add a colleague who approves in " + chat.name() + ", replace NAME, and replace ID with "
+                        + chat.accounts().example() + ":",
+                "  " + Usage.commandLineFor("init --add-person NAME --accounts " + chat.name() + ":ID", config));
     }
 
     static String describeRefusedEdit(Path config, String why) {

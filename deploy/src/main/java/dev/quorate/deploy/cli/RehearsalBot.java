@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
 final class RehearsalBot implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RehearsalBot.class);
-    private static final ClusterName NAME = new ClusterName("rehearsal");
+    static final ClusterName NAME = new ClusterName("rehearsal");
     private static final String ROOM = "console:ops";
     static final String GROUP = "etcd-oncall";
 
@@ -60,6 +60,7 @@ final class RehearsalBot implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     static final String REQUEST = "replace member 10.0.1.2 because its disk was wiped";
+    static final List<String> QUESTIONS = List.of("why is etcd down?", "can I reboot 10.0.1.1?");
     static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final Clock clock;
@@ -76,9 +77,7 @@ final class RehearsalBot implements AutoCloseable {
         var inventory = cluster.inventory(List.of(ROOM));
         var people = new MemoryPeople(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalBot::account, name -> new Person(name, Set.of(GROUP)))));
-        engine = new Engine(
-                createParts(cluster, inventory, people, store, clock),
-                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL));
+        engine = createEngine(cluster, inventory, people, store, clock);
         listener = listenOnLoopback();
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new WebSite(
@@ -93,23 +92,12 @@ final class RehearsalBot implements AutoCloseable {
                 clock);
     }
 
-    /// Creates only the engine, on a cluster whose member 10.0.1.2 is wiped. It has no watch, because the buttons of an
-    /// incident would outlive the rehearsal, and then speak to the real bot.
-    static Engine createEngineForChat(List<String> rooms, People people, Store store, Clock clock) {
-        var cluster = new RehearsalCluster(NAME, 3, clock);
-        cluster.wipeMemberData(2);
-        return new Engine(createParts(cluster, cluster.inventory(rooms), people, store, clock), WatchSettings.OFF);
-    }
-
-    private static EngineParts createParts(
-            RehearsalCluster cluster, Inventory inventory, People people, Store store, Clock clock) {
-        return new EngineParts(
-                List.of(new ClusterPorts(inventory, cluster, cluster)),
-                Runbooks.all(),
-                ApprovalPolicy.defaults(),
-                people,
-                store,
-                clock);
+    /// Creates the engine and its watch, without a console or a page.
+    static Engine createEngine(RehearsalCluster cluster, Inventory inventory, People people, Store store, Clock clock) {
+        var ports = List.of(new ClusterPorts(inventory, cluster, cluster));
+        return new Engine(
+                new EngineParts(ports, Runbooks.all(), ApprovalPolicy.defaults(), people, store, clock),
+                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL));
     }
 
     /// Lets a member die before the eyes of the watch. The console opens once the room has been told.

@@ -8,11 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The people of a rehearsal in a chat: the simulated colleague, and every account that has spoken in the room.
 final class RehearsalPeople implements People {
     private final List<Account> speakers = new ArrayList<>();
+    private final String firstName;
+
+    RehearsalPeople(String firstName) {
+        this.firstName = firstName;
+    }
 
     synchronized void addSpeaker(Account account) {
         if (!speakers.contains(account)) {
@@ -24,25 +28,18 @@ final class RehearsalPeople implements People {
         return speakers.stream().map(Account::id).toList();
     }
 
-    /// Returns the `people` section of a configuration, or nothing if nobody has spoken.
-    synchronized List<String> toYaml() {
-        if (speakers.isEmpty()) {
-            return List.of();
-        }
-        var lines = speakers.stream()
-                .map(account -> "  %s: {%s: \"%s\", groups: [%s]}"
-                        .formatted(nameOf(account), account.chat(), account.id(), RehearsalBot.GROUP));
-        return Stream.concat(Stream.of("people:"), lines).toList();
-    }
-
+    /// The first speaker is most likely the person who has started the rehearsal.
     private String nameOf(Account speaker) {
-        return "user" + (speakers.indexOf(speaker) + 1);
+        var index = speakers.indexOf(speaker);
+        return index == 0 ? firstName : "colleague" + index;
     }
 
     private synchronized People copyCurrent() {
         var groups = Set.of(RehearsalBot.GROUP);
         var people = new HashMap<Account, Person>();
         people.put(SimulatedColleague.ACCOUNT, new Person(SimulatedColleague.ACCOUNT.id(), groups));
+        // The approver has no known account until they speak, and a plan is posted only if somebody can approve it.
+        people.put(new Account(SimulatedColleague.ACCOUNT.chat(), "approver"), new Person(firstName, groups));
         speakers.forEach(account -> people.put(account, new Person(nameOf(account), groups)));
         return new MemoryPeople(people);
     }

@@ -47,8 +47,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     static final Usage USAGE = Usage.of(
                     "rehearse", "Shows a repair on a simulated cluster. Changes nothing real.", RehearseCommand::of)
-            .withOptions(UNDO, SOCKET, RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG)
-            .withExamples("rehearse", "rehearse --undo", "rehearse --room slack:C024BE91L --config rehearsal.yaml");
+            .withOptions(UNDO, SOCKET, RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG, ChatOptions.SET)
+            .withExamples("rehearse", "rehearse --undo", "rehearse --room slack:C024BE91L");
 
     /// How long the web page stays up after the repair.
     private static final Duration PAGE_LIFETIME = Duration.ofMinutes(15);
@@ -62,13 +62,15 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     }
 
     private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
+        var isInChat = Stream.of(RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG, ChatOptions.SET)
+                .anyMatch(given::has);
         if (given.isOn(UNDO)) {
-            if (given.has(SOCKET) || given.has(RehearseInChatCommand.ROOM) || given.has(RehearseInChatCommand.CONFIG)) {
+            if (given.has(SOCKET) || isInChat) {
                 throw given.usageError("--undo plays by itself in the terminal, so it takes no other option.");
             }
             return () -> playScriptedUndo(clock, commandOutput);
         }
-        if (given.has(RehearseInChatCommand.ROOM) || given.has(RehearseInChatCommand.CONFIG)) {
+        if (isInChat) {
             if (given.has(SOCKET)) {
                 throw given.usageError("--socket rehearses in the terminal, so it takes neither --room nor --config.");
             }
@@ -82,6 +84,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException {
         return withRunningBot(new MemoryAuditRecord().toStore(), _ -> {
+            streams.print(List.of("", "Two questions to try: " + String.join("  ", RehearsalBot.QUESTIONS)));
             var version = BuildInfo.current().version();
             LoggerFactory.getLogger(RehearseCommand.class)
                     .info("quorate {} ready, 1 rehearsal cluster, console at {}", version, socket);
@@ -106,6 +109,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     }
 
     private int playRepair(RehearsalBot bot, AuditRecord auditRecord, Path config) throws InterruptedException {
+        // The exit code of a question says that the cluster is unhealthy.
+        RehearsalBot.QUESTIONS.forEach(question -> sendAs("alice", question));
         if (sendAs("alice", RehearsalBot.REQUEST, "--no-wait") != ExitCode.GOOD) {
             return ExitCode.BAD;
         }

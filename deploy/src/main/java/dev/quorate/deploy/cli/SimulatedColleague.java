@@ -9,6 +9,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// The person who asks for the repair in a rehearsal. They speak from a chat of their own, so the real chat is never
@@ -20,6 +21,7 @@ final class SimulatedColleague implements ChatPort.Live {
     private final MessageHandler engine;
     private final Consumer<String> printer;
     private final Set<String> sentCommands = new HashSet<>();
+    private final Set<Notice.Incident.Stage> seenStages = ConcurrentHashMap.newKeySet();
 
     SimulatedColleague(MessageHandler engine, Consumer<String> printer) {
         this.engine = engine;
@@ -43,6 +45,11 @@ final class SimulatedColleague implements ChatPort.Live {
         }
     }
 
+    /// Whether the watch has told its rooms of an incident in this stage.
+    boolean hasSeen(Notice.Incident.Stage stage) {
+        return seenStages.contains(stage);
+    }
+
     @Override
     public String chat() {
         return PLACE.chat();
@@ -50,7 +57,9 @@ final class SimulatedColleague implements ChatPort.Live {
 
     @Override
     public void showNotice(Place place, Notice notice) {
-        if (notice instanceof Notice.VoteCast || notice instanceof Notice.Refused) {
+        if (notice instanceof Notice.Incident incident) {
+            seenStages.add(incident.stage());
+        } else if (notice instanceof Notice.VoteCast || notice instanceof Notice.Refused) {
             notice.text().lines().forEach(printer);
         }
     }

@@ -14,11 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that ConfigYamlParser allows.
 /// A file with mistakes ends in one `ConfigException` that has all of them.
@@ -68,12 +72,51 @@ public final class ConfigurationFile {
 
     /// Reads only `chats`. The other sections may be missing, and no file that they name is opened.
     public static ChatSettings readChats(Path file) {
+        return parseChats(file, readText(file));
+    }
+
+    /// Reads `chats` from `text`, as if the file had it.
+    public static ChatSettings parseChats(Path file, String text) {
         return readPart(
                 file,
+                () -> text,
                 root -> root.asSection(KEYS)
                         .find("chats")
                         .map(ChatsSection::read)
                         .orElse(new ChatSettings(List.of(), Optional.empty())));
+    }
+
+    /// Returns the keys of one chat, with full paths, and with commas between the items of a list. They are empty if
+    /// the file lacks that chat.
+    public static Map<String, String> readChatKeys(Path file, String chat) {
+        return readPart(file, root -> {
+            var keys = new LinkedHashMap<String, String>();
+            root.find("chats")
+                    .flatMap(chats -> chats.find(chat))
+                    .ifPresent(section -> section.asSection("its keys")
+                            .values()
+                            .forEach((key, value) ->
+                                    keys.put(key.toLowerCase(Locale.ROOT), formatChatValue(key, value))));
+            return keys;
+        });
+    }
+
+    private static String formatChatValue(String key, YamlField value) {
+        return key.toLowerCase(Locale.ROOT).endsWith("-file")
+                ? value.asPath("a file").toString()
+                : value.asOneOrMore("a value").stream()
+                        .map(item -> item.asText("a value"))
+                        .collect(Collectors.joining(","));
+    }
+
+    /// Whether the cluster lists its rooms itself, instead of taking them from `defaults`.
+    public static boolean hasOwnRooms(Path file, String cluster) {
+        return readPart(
+                file,
+                root -> root.find("clusters")
+                        .flatMap(clusters -> clusters.find(cluster))
+                        .flatMap(section -> section.find("rooms"))
+                        .isPresent());
     }
 
     /// Reads only the rooms of the clusters, as they are written.

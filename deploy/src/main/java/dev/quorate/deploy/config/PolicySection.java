@@ -1,7 +1,9 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
@@ -22,7 +24,8 @@ import java.util.function.Supplier;
 /// a rule that applies, no group may be empty and there must be enough approvers. So a rule that nobody can satisfy
 /// is found here and not during an incident.
 record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
-    private static final List<String> KEYS = List.of("approvals", "from", "expires", "reason", "type-cluster-name");
+    private static final List<String> KEYS =
+            List.of("approvals", "from", "expires", "reason", "type-cluster-name", "terminal-approval");
     private static final int MAX_APPROVALS = 9;
     private static final Duration MIN_EXPIRY = Duration.ofSeconds(1);
     private static final Duration MAX_EXPIRY = Duration.ofHours(24);
@@ -36,17 +39,20 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
         ConfigErrors.readEach(sections.entrySet(), cluster -> {
             if (ClustersSection.isValidName(cluster.getKey())) {
                 var overrides = readOverrides(cluster.getValue().find("policy"));
-                var rules = applyOverrides(common, overrides);
+                var rules = extendTerminalApproval(applyOverrides(common, overrides));
                 ConfigErrors.readEach(ApprovalPolicy.RISKS_WITH_RULE, risk -> {
                     var field = overrides.getOrDefault(risk, written.getOrDefault(risk, root));
                     refuseEmptyGroups(risk, rules.ruleFor(risk), field);
+                    if (rules.ruleFor(risk).terminalApproval()) {
+                        requireTerminal(risk, rules.ruleFor(risk), cluster.getValue(), field);
+                    }
                 });
-                if (!rules.equals(common)) {
+                if (!rules.equals(extendTerminalApproval(common))) {
                     own.put(new ClusterName(cluster.getKey()), rules);
                 }
             }
         });
-        return new ApprovalPolicy(common.rules(), own);
+        return new ApprovalPolicy(extendTerminalApproval(common).rules(), own);
     }
 
     private static Map<Risk, YamlField> readOverrides(Optional<YamlField> policy) {
@@ -67,13 +73,35 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
         return new ApprovalPolicy(rules);
     }
 
+    /// A demand for the terminal also holds for the riskier plans. Otherwise a chat could restore a whole cluster,
+    /// although it may not remove one member.
+    private static ApprovalPolicy extendTerminalApproval(ApprovalPolicy policy) {
+        var rules = new EnumMap<Risk, Rule>(Risk.class);
+        var isDemanded = false;
+        for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
+            var rule = policy.ruleFor(risk);
+            isDemanded |= rule.terminalApproval();
+            rules.put(
+                    risk,
+                    new Rule(
+                            rule.approvals(),
+                            rule.from(),
+                            rule.expires(),
+                            rule.reason(),
+                            rule.typeClusterName(),
+                            isDemanded));
+        }
+        return new ApprovalPolicy(rules);
+    }
+
     private static Rule applyOverrides(Rule standard, YamlSection section) {
         return new Rule(
                 section.read("approvals", field -> field.asInt(1, MAX_APPROVALS), standard.approvals()),
                 section.read("from", field -> Set.copyOf(field.asTexts("[etcd-oncall]")), standard.from()),
                 section.read("expires", PolicySection::readExpiry, standard.expires()),
                 section.read("reason", PolicySection::readReasonRequired, standard.reason()),
-                section.read("type-cluster-name", YamlField::asBoolean, standard.typeClusterName()));
+                section.read("type-cluster-name", YamlField::asBoolean, standard.typeClusterName()),
+                section.read("terminal-approval", YamlField::asBoolean, standard.terminalApproval()));
     }
 
     private static Duration readExpiry(YamlField field) {
@@ -104,6 +132,21 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
                     + String.join(", ", groups) + ", which has only "
                     + Amounts.count(allowed, "person", "people")
                     + "; add people to the group, or require fewer approvals");
+        }
+    }
+
+    private void requireTerminal(Risk risk, Rule rule, YamlField cluster, YamlField field) {
+        var rooms = cluster.find("rooms");
+        if (rooms.isPresent()
+                && rooms.get().asTexts("[\"console:ops\"]").stream().noneMatch(room -> room.startsWith("console:"))) {
+            throw rooms.get().error("terminal-approval needs a room in the terminal; add \"console:ops\" to this list");
+        }
+        var configured = people.get();
+        var withLogin = configured.namesOn(TerminalApproval.ACCOUNT_KIND).values();
+        if (configured.all().stream().filter(rule::allows).map(Person::name).noneMatch(withLogin::contains)) {
+            throw field.error(nameDefaultRule(risk, field)
+                    + "terminal-approval needs an approver with a login; write unix: LOGIN for somebody in "
+                    + rule.groupNames());
         }
     }
 

@@ -85,6 +85,17 @@ final class ConfigurationWriter {
         }
     }
 
+    /// Takes back a `write` without a text.
+    void deleteFiles() throws SetupException {
+        try {
+            for (var file : files.keySet()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new SetupException("I cannot delete an unused copy of a secret (" + e.getMessage() + ").");
+        }
+    }
+
     private static void makeReadable(Path file) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     }

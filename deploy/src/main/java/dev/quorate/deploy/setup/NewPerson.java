@@ -53,6 +53,23 @@ public record NewPerson(String name, List<Account> accounts, List<String> groups
                 .findFirst();
     }
 
+    /// If `name` is only the login of somebody who is listed, returns these accounts under that person's name.
+    NewPerson withNameIn(Configuration configuration) {
+        return accounts.stream()
+                .filter(account -> account.chat().equals(UNIX)
+                        && SetupWizard.personNameOf(account.id()).equals(name))
+                .flatMap(account -> configuration.people().findByAccount(account).stream())
+                .findFirst()
+                .map(listed -> new NewPerson(listed.name(), accounts, groups))
+                .orElse(this);
+    }
+
+    /// Whether this person has a login, and not that of the user who runs this command.
+    public boolean hasAnotherLogin() {
+        return login().filter(login -> !login.equals(System.getProperty("user.name")))
+                .isPresent();
+    }
+
     /// Returns what the configuration lacks, which may be nothing.
     List<ConfigurationEditor.Addition> toAdditions(Configuration configuration) throws SetupException {
         var people = configuration.people();

@@ -46,12 +46,18 @@ public final class PersonAdder {
     }
 
     public Outcome add(NewPerson person) throws SetupException {
+        return add(Optional.of(person), List.of());
+    }
+
+    /// Makes the `others` in the same edit.
+    Outcome add(Optional<NewPerson> person, List<Addition> others) throws SetupException {
         var before = ConfigurationFile.read(config);
-        var additions = new ArrayList<>(person.toAdditions(before));
-        if (person.login().isPresent()) {
-            checkLogin(person.name(), person.login().get(), before);
+        var additions = new ArrayList<>(others);
+        if (person.isPresent()) {
+            additions.addAll(person.get().toAdditions(before));
+            checkLogin(person.get(), before);
         }
-        var needsSocket = person.login().isPresent()
+        var needsSocket = person.filter(NewPerson::hasAnotherLogin).isPresent()
                 && before.chats().console().filter(this::isPrivate).isPresent();
         var socket = needsSocket ? Optional.of(createFolder(before)) : Optional.<Path>empty();
         socket.ifPresent(path -> additions.add(
@@ -74,7 +80,11 @@ public final class PersonAdder {
     }
 
     /// The kernel knows users by number, so two logins with one number would be one person at the console.
-    private void checkLogin(String name, String login, Configuration configuration) throws SetupException {
+    private void checkLogin(NewPerson person, Configuration configuration) throws SetupException {
+        if (person.login().isEmpty()) {
+            return;
+        }
+        var login = person.login().get();
         var user = users.apply(login);
         if (user.isEmpty()) {
             throw new SetupException("This machine has no login " + login + ", so I changed nothing. For somebody"
@@ -82,7 +92,7 @@ public final class PersonAdder {
         }
         var people = configuration.people();
         for (var other : people.all()) {
-            if (!other.name().equals(name)
+            if (!other.name().equals(person.name())
                     && people.accounts(other.name()).stream()
                             .anyMatch(account -> account.chat().equals("unix")
                                     && users.apply(account.id()).equals(user))) {

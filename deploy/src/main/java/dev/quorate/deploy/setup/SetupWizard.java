@@ -109,12 +109,22 @@ public final class SetupWizard {
         this.environment = environment;
         this.dialog = dialog;
         this.ssh = new OpenSsh(environment);
-        this.serviceUser = packaged && isRoot() ? findUser(SecretFile.SERVICE_USER) : Optional.empty();
+        this.serviceUser = findServiceUser(packaged);
         this.writer = new ConfigurationWriter(config, serviceUser);
     }
 
     public static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
+    }
+
+    /// Returns the user who must own the secrets, if that is not the one who runs this command.
+    static Optional<UserPrincipal> findServiceUser(boolean packaged) {
+        return packaged && isRoot() ? findUser(SecretFile.SERVICE_USER) : Optional.empty();
+    }
+
+    /// Returns the login of the person who runs this command, also under `sudo`.
+    public static String ownLogin(Map<String, String> environment) {
+        return environment.getOrDefault("SUDO_USER", System.getProperty("user.name", "root"));
     }
 
     static Optional<UserPrincipal> findUser(String login) {
@@ -130,8 +140,9 @@ public final class SetupWizard {
     public Result write(ConnectionOptions connectionOptions, Clock clock) throws SetupException, InterruptedException {
         if (!ConfigurationFinder.isBlank(config)) {
             throw new SetupException(config
-                    + " already exists, so I wrote nothing. To add a colleague, use --add-person. To give the bot a"
-                    + " login on the hosts, use --add-ssh. To write a second configuration, use --config FILE.");
+                    + " already exists, so I wrote nothing. To add a colleague, use --add-person, and for a chat"
+                    + " --add-chat. To give the bot a login on the hosts, use --add-ssh. To write a second"
+                    + " configuration, use --config FILE.");
         }
         if (connectionOptions.statefulSet().isPresent()) {
             return new StatefulSetDiscovery(connectionOptions, environment, dialog, clock).withCluster(this::write);
@@ -223,7 +234,9 @@ public final class SetupWizard {
             people.forEach(login -> appendYamlKey(
                     "  \"" + personNameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
-            appendYamlKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
+            appendYamlKey(
+                    "chats:",
+                    "Where people talk to the bot. `quorate init --add-chat` adds Slack, Discord or Mattermost.");
             var sharedSocket = writeConsole(people);
             var pagePort = writePage();
             writer.write(Optional.of(yaml.toString()));
@@ -297,7 +310,7 @@ public final class SetupWizard {
 
     private List<String> askForPeople() throws SetupException {
         dialog.say("A repair takes two people: one asks, another approves. Recovering a lost cluster takes three.");
-        var self = environment.getOrDefault("SUDO_USER", System.getProperty("user.name", "root"));
+        var self = ownLogin(environment);
         var logins = List.of(choices.people()
                 .or(() -> dialog.ask("Their logins on this machine [" + self + "]:"))
                 .orElse(self)
@@ -315,7 +328,7 @@ public final class SetupWizard {
     }
 
     /// A directory's login, such as alice@corp.example, is the person alice.
-    static String personNameOf(String login) {
+    public static String personNameOf(String login) {
         return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 

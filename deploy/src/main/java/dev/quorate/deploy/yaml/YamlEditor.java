@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Adds keys to a section of a YAML text, and leaves every other character as it is. The result is parsed again, and
-/// must mean what the text meant, with only those keys added.
+/// Adds keys to a section of a YAML text, or an item to a list, and leaves every other character as it is. The
+/// result is parsed again, and must mean what the text meant, with only that addition.
 public final class YamlEditor {
 
     private static final String NAME = "the configuration";
@@ -27,7 +28,7 @@ public final class YamlEditor {
     /// edited, or has one of the keys already. A section in braces takes only a single line.
     ///
     /// - `section`: the keys that lead to it, in any letter case
-    /// - `lines`: keys in block style, not indented, with any comments
+    /// - `lines`: keys in block style, not indented, with any comments; or `- "item"`, to begin a list with it
     public static Optional<String> add(String text, List<String> section, List<String> lines) {
         var body = PasteDamageCheck.withoutByteOrderMark(text);
         try {
@@ -51,6 +52,9 @@ public final class YamlEditor {
                 }
             }
             var start = offsetOf(parser.currentTokenLocation());
+            if (parser.currentToken() == JsonToken.START_ARRAY) {
+                return Optional.of(insertIntoList(start, lines.getFirst()));
+            }
             if (!text.startsWith("{", start)) {
                 return Optional.of(insertIntoBlock(start, lines));
             }
@@ -67,7 +71,7 @@ public final class YamlEditor {
             var isWanted = parser.currentName().equalsIgnoreCase(key);
             var value = parser.nextToken();
             if (isWanted) {
-                return value == JsonToken.START_OBJECT;
+                return value == JsonToken.START_OBJECT || value == JsonToken.START_ARRAY;
             }
             parser.skipChildren();
         }
@@ -93,7 +97,7 @@ public final class YamlEditor {
     /// The section ends with its last line that is indented like its first key. A comment further left belongs to
     /// what follows, unless more keys of the section come after it.
     private String insertIntoBlock(int firstKey, List<String> lines) {
-        var indent = " ".repeat(firstKey - (text.lastIndexOf('\n', firstKey) + 1));
+        var indent = indentAt(firstKey);
         var end = endOfLine(firstKey);
         for (var at = end; at < text.length(); at = endOfLine(at)) {
             var line = text.substring(at, endOfLine(at));
@@ -103,10 +107,26 @@ public final class YamlEditor {
                 break;
             }
         }
-        var lineBreak = text.contains("\r\n") ? "\r\n" : "\n";
+        var lineBreak = lineBreak();
         var added = lines.stream().map(indent::concat).collect(Collectors.joining(lineBreak));
         var before = text.substring(0, end);
         return before + (before.endsWith("\n") ? added + lineBreak : lineBreak + added) + text.substring(end);
+    }
+
+    private String insertIntoList(int start, String item) {
+        if (text.startsWith("[", start)) {
+            return text.substring(0, start + 1) + item.replaceFirst("^- ", "") + ", " + text.substring(start + 1);
+        }
+        var dash = text.lastIndexOf('-', start);
+        return text.substring(0, dash) + item + lineBreak() + indentAt(dash) + text.substring(dash);
+    }
+
+    private String indentAt(int offset) {
+        return " ".repeat(offset - (text.lastIndexOf('\n', offset) + 1));
+    }
+
+    private String lineBreak() {
+        return text.contains("\r\n") ? "\r\n" : "\n";
     }
 
     private String insertIntoBraces(int closingBrace, String line) {
@@ -117,6 +137,14 @@ public final class YamlEditor {
 
     /// Returns the value that `node` would have with the keys of `added` in the section.
     private static Object toValue(YamlNode node, List<String> section, String added) {
+        if (section.isEmpty() && node instanceof YamlNode.Sequence list) {
+            var items = ConfigYamlParser.parse(NAME, added) instanceof YamlNode.Sequence more
+                    ? more.nodes()
+                    : List.<YamlNode>of();
+            return Stream.concat(items.stream(), list.nodes().stream())
+                    .map(YamlEditor::toValue)
+                    .toList();
+        }
         var values = entriesOf(node);
         if (section.isEmpty()) {
             values.putAll(entriesOf(ConfigYamlParser.parse(NAME, added)));

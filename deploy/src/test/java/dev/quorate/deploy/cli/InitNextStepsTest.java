@@ -20,7 +20,8 @@ final class InitNextStepsTest {
                 false,
                 Optional.empty(),
                 Optional.empty());
-        return String.join("\n", new InitNextSteps(Path.of("quorate.yaml")).describeNewConfiguration(result));
+        return String.join(
+                "\n", new InitNextSteps(Path.of("quorate.yaml")).describeNewConfiguration(result, Optional.empty()));
     }
 
     @Test

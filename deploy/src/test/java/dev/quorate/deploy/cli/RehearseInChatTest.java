@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +112,46 @@ final class RehearseInChatTest {
         assertThat(slack.violations()).isEmpty();
         assertThat(output()).contains("answer one person: not tried").doesNotContain("U0OTHER01", "warn ");
         assertThat(folder.folder()).isDirectoryNotContaining("glob:**/{real.db,chat.sock}*");
-        assertLinesLoad("slack", SLACK_USER, SLACK_ROOM);
+        assertThat(output())
+                .contains(
+                        "quorate init --add-chat slack:" + SLACK_ROOM + " --add-person ", "--config " + folder.file());
+    }
+
+    @Test
+    void without_any_file_of_settings_the_channel_sees_the_whole_night_and_no_button_outlives_it() {
+        var rehearsal = start(
+                folder.folder().resolve("none.yaml"),
+                "--room=slack:" + SLACK_ROOM,
+                "--set=api-url=" + slack.apiUrl(),
+                "--set=bot-token-file=" + folder.folder().resolve("slack-bot"),
+                "--set=app-token-file=" + folder.folder().resolve("slack-app"));
+        awaitPlan();
+        assertThat(readChannel())
+                .containsSubsequence(
+                        "etcd is down on 10.0.1.2 because its data is gone",
+                        RehearsalBot.QUESTIONS.getFirst(),
+                        RehearsalBot.QUESTIONS.getLast(),
+                        "Replace member 10.0.1.2");
+        RehearsalBot.QUESTIONS.forEach(question -> slack.person(SLACK_USER).mentions(SLACK_ROOM, question));
+        Await.until("the warning", () -> slack.sent(SLACK_ROOM).toString().contains("do not reboot 10.0.1.1"));
+        Await.until(
+                "the cause",
+                () -> slack.sent(SLACK_ROOM).stream()
+                                .filter(sent -> sent.toString().contains("its data is gone"))
+                                .count()
+                        > 1);
+
+        slack.person(SLACK_USER).clicks(SLACK_ROOM, slackCard(), "approve");
+
+        assertEnds(rehearsal, 0, "quorate init --no-ssh ENDPOINT --add-chat", "next: run the command above");
+        assertThat(readChannel()).contains("healthy again");
+        assertThat(slack.sent(SLACK_ROOM)).noneMatch(sent -> sent.toString().contains("\"value\":\"replace member"));
+        assertThat(slack.violations()).isEmpty();
+        assertCommandConnects("slack", SLACK_USER, SLACK_ROOM);
+    }
+
+    private String readChannel() {
+        return slack.messages(SLACK_ROOM).stream().map(slack::reads).collect(Collectors.joining("\n"));
     }
 
     @Test
@@ -149,7 +189,7 @@ final class RehearseInChatTest {
                 .isNotEmpty()
                 .allMatch(sent -> sent.toString().contains(LABEL));
         assertThat(discord.violations()).isEmpty();
-        assertLinesLoad("discord", DISCORD_USER, DISCORD_ROOM);
+        assertCommandConnects("discord", DISCORD_USER, DISCORD_ROOM);
     }
 
     @Test
@@ -163,7 +203,7 @@ final class RehearseInChatTest {
         assertThat(mattermost.told())
                 .allMatch(text -> text.startsWith(LABEL))
                 .anyMatch(text -> text.contains("Result:"));
-        assertLinesLoad("mattermost", FakeMattermost.id("bob"), FakeMattermost.id("ops"));
+        assertCommandConnects("mattermost", FakeMattermost.id("bob"), FakeMattermost.id("ops"));
     }
 
     @Test
@@ -264,8 +304,9 @@ final class RehearseInChatTest {
             value = {
                 "--room=slack:#ops | '' | as in --room slack:C024BE91L or",
                 "--socket=chat.sock | '' | takes neither --room nor --config",
-                "--room=slack:C024BE91L | '' | slack: {mode: socket,",
-                "--room=slack:C024BE91L | store: sqlite:real.db | slack: {mode: socket,",
+                "--room=slack:C024BE91L | '' | Put the bot token (xoxb-...) into the file slack-bot",
+                "--room=discord:1100000000000000001 | '' | --set guilds=VALUE",
+                "--room=slack:C024BE91L | store: sqlite:real.db | into the file slack-app",
                 "-- | store: sqlite:real.db | Name the channel",
                 "-- | clusters: {a: {rooms: [slack:C01, slack:C02]}} | --room slack:C01 or --room slack:C02."
             })
@@ -278,7 +319,11 @@ final class RehearseInChatTest {
     private record Started(Thread thread, FutureTask<Integer> exitCode) {}
 
     private Started start(String... options) {
-        var words = Stream.concat(Stream.of("rehearse", "--config=" + folder.file()), Stream.of(options));
+        return start(folder.file(), options);
+    }
+
+    private Started start(Path config, String... options) {
+        var words = Stream.concat(Stream.of("rehearse", "--config=" + config), Stream.of(options));
         var task = new FutureTask<>(
                 CommandList.parse(clock, new CommandOutput(out, out), words.toArray(String[]::new))::run);
         return new Started(Thread.ofVirtual().start(task), task);
@@ -296,17 +341,36 @@ final class RehearseInChatTest {
         assertThat(actual).as(output()).isEqualTo(exitCode);
     }
 
-    private void assertLinesLoad(String chat, String user, String channel) {
-        var lines = output().substring(output().indexOf("people:"), output().indexOf("next:"));
-        var rest = "store: sqlite:real.db\nclusters: {prod: {endpoints: [\"http://127.0.0.1:1\"]}}\n";
-        var configuration = ConfigurationFile.parse(folder.file(), chats + lines + rest);
-        assertThat(configuration.rooms()).containsExactly(chat + ":" + channel);
+    /// Runs the printed command on a configuration that has only the terminal chat.
+    private void assertCommandConnects(String chat, String user, String channel) {
+        var command = output().lines()
+                .filter(line -> line.contains("quorate init"))
+                .findFirst()
+                .orElseThrow();
+        var words = command.substring(command.indexOf("--add-chat"))
+                .replace("'", "")
+                .replaceFirst(" --config .*", "");
+        var config = folder.put("bot.yaml", ConfigurationFolder.CONSOLE_ONLY, "rw-r--r--");
+
+        assertThat(new Cli(out, out).run(("init --config " + config + " " + words).split(" ", -1)))
+                .as(output())
+                .isZero();
+
+        var configuration = ConfigurationFile.read(config);
+        assertThat(configuration.rooms()).containsExactly(chat + ":" + channel, "console:ops");
         assertThat(configuration.people().findByAccount(new People.Account(chat, user)))
                 .isPresent();
+        assertThat(ConfigurationFile.readChatKeys(config, chat))
+                .isEqualTo(ConfigurationFile.readChatKeys(folder.file(), chat));
     }
 
     private String slackCard() {
-        return slack.messages(SLACK_ROOM).getFirst().get("ts").getAsString();
+        return slack.messages(SLACK_ROOM).stream()
+                .filter(message -> slack.reads(message).contains(", made at "))
+                .findFirst()
+                .orElseThrow()
+                .get("ts")
+                .getAsString();
     }
 
     private long countLiveCards() {

@@ -126,7 +126,7 @@ final class ConfigurationTest {
         var silent = read(ConfigurationFolder.CONSOLE_ONLY).policy();
         assertThat(silent).isEqualTo(written);
         assertThat(silent.ruleFor(Risk.DISASTER))
-                .isEqualTo(new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true));
+                .isEqualTo(new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false));
     }
 
     @Test
@@ -135,9 +135,9 @@ final class ConfigurationTest {
                         + "policy: {destructive: {expires: 1h}, changing: {reason: required}}\n")
                 .policy();
         assertThat(policy.ruleFor(Risk.DESTRUCTIVE))
-                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofHours(1), true, false));
+                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofHours(1), true, false, false));
         assertThat(policy.ruleFor(Risk.CHANGING))
-                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false));
+                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false));
     }
 
     @Test

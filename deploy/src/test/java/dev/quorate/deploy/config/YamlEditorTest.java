@@ -28,6 +28,18 @@ final class YamlEditorTest {
         assertThat(add(before.replace("~", "\n"))).contains(after.replace("~", "\n"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        rooms: [a] # one~b: 1~       | rooms: ["x-1", a] # one~b: 1~
+        rooms: [~  a,~]~             | rooms: ["x-1", ~  a,~]~
+        rooms:~  # one~  - a-b~c: 1~ | rooms:~  # one~  - "x-1"~  - a-b~c: 1~
+        rooms:~- a~- b~c: 1~         | rooms:~- "x-1"~- a~- b~c: 1~
+        """)
+    void an_item_is_added_to_a_list_of_any_style(String before, String after) {
+        assertThat(YamlEditor.add(before.replace("~", "\n"), List.of("rooms"), List.of("- \"x-1\"")))
+                .contains(after.replace("~", "\n"));
+    }
+
     @Test
     void windows_line_ends_and_the_byte_order_mark_stay() {
         assertThat(add("\ufeffpeople:\r\n  a: 1\r\nc: 2\r\n"))

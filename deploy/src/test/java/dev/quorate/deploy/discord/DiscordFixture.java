@@ -97,14 +97,24 @@ final class DiscordFixture implements ChatFixture {
         var ops = List.of("discord:" + OPS);
         var lab = List.of("discord:" + LAB);
         return Map.of(
-                "alpha", ops,
-                "beta", ops,
-                "old", ops,
-                "gamma", lab,
-                "delta", List.of("discord:" + SHARED, ForgeryStage.CONSOLE),
-                "stuck", ops,
-                "busy", ops,
-                "halted", lab);
+                "alpha",
+                ops,
+                "beta",
+                ops,
+                "old",
+                ops,
+                "gamma",
+                lab,
+                "delta",
+                List.of("discord:" + SHARED, ForgeryStage.CONSOLE),
+                "stuck",
+                ops,
+                "busy",
+                ops,
+                "halted",
+                lab,
+                ForgeryStage.GUARDED,
+                List.of("discord:" + LAB, ForgeryStage.CONSOLE));
     }
 
     private void handle(IncomingMessage incoming) {

@@ -1,8 +1,11 @@
 package dev.quorate.deploy.forgery;
 
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// The engine with its record and a console, on clusters in memory that each lost a member. Their clock is turned by
@@ -36,6 +40,9 @@ public final class ForgeryStage implements AutoCloseable {
 
     /// The nine-member cluster that has lost its quorum. Its recovery plan fits on no card.
     public static final String LOST = "lost";
+
+    /// The cluster whose policy demands an approval from the terminal.
+    public static final String GUARDED = "guarded";
 
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
 
@@ -60,8 +67,15 @@ public final class ForgeryStage implements AutoCloseable {
         engine = TestBot.builder(clock, store)
                 .clusters(watched)
                 .people(memoryPeople)
+                .policy(policy())
                 .withoutRateLimit()
                 .build();
+    }
+
+    private static ApprovalPolicy policy() {
+        var rule = new Rule(1, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, true);
+        var guarded = new ApprovalPolicy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule));
+        return new ApprovalPolicy(ApprovalPolicy.defaults().rules(), Map.of(new ClusterName(GUARDED), guarded));
     }
 
     private static SimulatedCluster cluster(String name, SettableClock clock) {

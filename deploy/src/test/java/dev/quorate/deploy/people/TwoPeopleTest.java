@@ -102,7 +102,7 @@ final class TwoPeopleTest {
             Await.until("a plan", () -> !journal.runs().isEmpty());
         }
         var request = RunProgress.of(journal.entries(journal.runs().getFirst())).request();
-        var people = configuration().people();
+        var people = configuration("").people();
         assertThat(ROOMS.keySet())
                 .allSatisfy(chat -> assertThat(people.approvers(chat, request))
                         .isNotEmpty()
@@ -157,12 +157,12 @@ final class TwoPeopleTest {
         engine.handle(new IncomingMessage(account, new Place(room, "said by " + account.id()), text));
     }
 
-    /// More approvals are needed than there are people, so that no vote begins a run and each is counted by itself.
+    /// Somebody who never votes must approve too, so that no vote begins a run and each is counted by itself.
     private Engine engine() {
-        var rule = new Rule(1_000, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false);
+        var rule = new Rule(ManyPeople.accounts().size(), Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, false);
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         cluster.wipeMemberData(2);
-        var configuration = configuration();
+        var configuration = configuration("  absent: {unix: absent, groups: [etcd-oncall]}\n");
         var rooms = configuration.clusters().getFirst().inventory().rooms();
         var engine = TestBot.builder(clock, journal.toStore())
                 .cluster(cluster.inventory(rooms), cluster)
@@ -176,8 +176,8 @@ final class TwoPeopleTest {
         return engine;
     }
 
-    private Configuration configuration() {
-        var yaml = ConfigurationFolder.WHOLE.replaceFirst("(?s)people:.*?(?=policy:)", ManyPeople.yaml());
+    private Configuration configuration(String morePeople) {
+        var yaml = ConfigurationFolder.WHOLE.replaceFirst("(?s)people:.*?(?=policy:)", ManyPeople.yaml() + morePeople);
         var file = ConfigurationFolder.in(temporary).write(yaml);
         return ConfigurationFile.read(file);
     }

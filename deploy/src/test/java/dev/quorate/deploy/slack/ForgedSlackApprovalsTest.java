@@ -2,6 +2,7 @@ package dev.quorate.deploy.slack;
 
 import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.forgery.ForgedApprovals;
+import dev.quorate.deploy.forgery.StolenAccounts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -9,6 +10,13 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("simulations")
 final class ForgedSlackApprovalsTest {
+    @Test
+    void no_account_of_the_chat_releases_a_plan_that_needs_the_terminal() throws Exception {
+        try (var fixture = SlackFixture.opened()) {
+            new StolenAccounts(fixture).tried();
+        }
+    }
+
     @Test
     void none_of_thousands_counts_and_the_honest_one_after_them_does() throws Exception {
         try (var stage = SlackFixture.opened()) {

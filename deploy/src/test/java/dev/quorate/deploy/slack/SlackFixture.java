@@ -93,7 +93,9 @@ final class SlackFixture implements ChatFixture {
                 "busy",
                 ops,
                 "halted",
-                lab);
+                lab,
+                ForgeryStage.GUARDED,
+                List.of("slack:" + LAB, ForgeryStage.CONSOLE));
     }
 
     FakeSlack slack() {

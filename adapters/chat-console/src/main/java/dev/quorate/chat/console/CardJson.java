@@ -88,7 +88,7 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
                 .with("expires", card.request().expires().toString())
                 .with("needs", card.request().describeNeededVotes())
                 .withObjects("votes", votesJson())
-                .with("missing", missingApprovals());
+                .with("missing", card.request().countMissingVotes(card.votes()));
     }
 
     ObjectNode toUpdateJson() {
@@ -96,14 +96,8 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
                 .with("verified", card.verified())
                 .with("updated", card.updated().toString())
                 .withObjects("votes", votesJson())
-                .with("missing", missingApprovals())
+                .with("missing", card.request().countMissingVotes(card.votes()))
                 .node();
-    }
-
-    /// Returns how many approvals are still missing.
-    private int missingApprovals() {
-        var yes = card.votes().stream().filter(Vote.Yes.class::isInstance).count();
-        return (int) Math.max(0, card.request().rule().approvals() - yes);
     }
 
     private JsonBuilder commonFields(String kind, String text) {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import dev.quorate.core.approval.Origin;
+import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -71,6 +72,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     Set.of(),
                     part -> isComponent(part, Finding.class, 7)
                             || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
+            new FieldDefault("terminal approval", false, part -> isComponent(part, Rule.class, 5)),
             new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
@@ -139,6 +141,9 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
 
     @Override
     public JsonInclude.Value findPropertyInclusion(Annotated part) {
+        if (part.getName().equals("terminalApproval")) {
+            return JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, JsonInclude.Include.ALWAYS);
+        }
         return isPlaceList(part)
                         || part.getName().equals("walDirectory")
                         || isPodCommand(part)

@@ -1,0 +1,59 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.Outbox;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Takes the buttons off a rehearsal's calls and reports. They would outlive the rehearsal, and then send commands for
+/// a simulated member to the real bot. A card keeps its buttons, because it loses them when its run ends.
+record ButtonlessOutbox(Outbox outbox) implements Outbox {
+
+    private static Notice removeButtons(Notice notice) {
+        if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)) {
+            return new Notice.Incident(id, cluster, stage, report.offering(List.of()), calls);
+        }
+        if (notice instanceof Notice.Reported(var run, var report, var audience)) {
+            return new Notice.Reported(run, report.offering(List.of()), audience);
+        }
+        return notice instanceof Notice.Timed(var answer, var times)
+                ? new Notice.Timed(removeButtons(answer), times)
+                : notice;
+    }
+
+    @Override
+    public void put(Instant at, List<Outgoing> outgoing) {
+        outbox.put(
+                at,
+                outgoing.stream()
+                        .map(one -> new Outgoing(one.place(), removeButtons(one.notice())))
+                        .toList());
+    }
+
+    @Override
+    public List<OutboxEntry> pending(String chat, long number, int atMost) {
+        return outbox.pending(chat, number, atMost);
+    }
+
+    @Override
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+        outbox.markDelivered(chat, numbers, metadata);
+    }
+
+    @Override
+    public void keepNewest(String chat, int atMost) {
+        outbox.keepNewest(chat, atMost);
+    }
+
+    @Override
+    public Optional<String> metadata(String chat, String key) {
+        return outbox.metadata(chat, key);
+    }
+
+    @Override
+    public boolean isLeader() {
+        return outbox.isLeader();
+    }
+}
