@@ -274,7 +274,7 @@ public abstract class JournalContract {
                                     Duration.ofMinutes(15),
                                     random.nextBoolean(),
                                     random.nextBoolean(),
-                                    false)));
+                                    random.nextBoolean())));
         }
 
         public RunEvent.Proposed proposed() {

@@ -62,7 +62,7 @@ final class ChatRehearsal implements AutoCloseable {
     private final Store store = createStore();
     private final RehearsalPeople people;
     private final RehearsalHandover handover;
-    private final RehearsalCluster cluster;
+    private final Runnable failure;
     private final ChatService service;
     private final Place room;
     private final Clock clock;
@@ -79,7 +79,8 @@ final class ChatRehearsal implements AutoCloseable {
         this.clock = clock;
         this.printer = printer;
         people = new RehearsalPeople(handover.personName());
-        cluster = new RehearsalCluster(RehearsalBot.NAME, 3, clock);
+        var cluster = new RehearsalCluster(RehearsalBot.NAME, 3, clock);
+        failure = () -> cluster.wipeMemberData(2);
         var inventory = cluster.inventory(List.of(room.room(), SimulatedColleague.PLACE.room()));
         engine = RehearsalBot.createEngine(cluster, inventory, people, store, clock);
         colleague = new SimulatedColleague(engine, printer);
@@ -139,7 +140,7 @@ final class ChatRehearsal implements AutoCloseable {
     private void playFailure() throws InterruptedException {
         engine.watch().runOneRound();
         printer.accept("etcd on 10.0.1.2 dies, and its disk is wiped. The bot tells the channel why.");
-        cluster.wipeMemberData(2);
+        failure.run();
         engine.watch().start();
         var _ = await(RehearsalBot.MAX_WAIT, () -> colleague.hasSeen(Notice.Incident.Stage.BEGUN));
         var invitation =

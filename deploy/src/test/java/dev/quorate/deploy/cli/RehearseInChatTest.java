@@ -136,16 +136,16 @@ final class RehearseInChatTest {
         Await.until("the warning", () -> slack.sent(SLACK_ROOM).toString().contains("do not reboot 10.0.1.1"));
         Await.until(
                 "the cause",
-                () -> slack.sent(SLACK_ROOM).stream()
-                                .filter(sent -> sent.toString().contains("its data is gone"))
-                                .count()
-                        > 1);
+                () -> slack.messages(SLACK_ROOM).stream()
+                        .anyMatch(message ->
+                                message.has("thread_ts") && slack.reads(message).contains("because its data is gone")));
 
         slack.person(SLACK_USER).clicks(SLACK_ROOM, slackCard(), "approve");
 
         assertEnds(rehearsal, 0, "quorate init --no-ssh ENDPOINT --add-chat", "next: run the command above");
-        assertThat(readChannel()).contains("healthy again");
-        assertThat(slack.sent(SLACK_ROOM)).noneMatch(sent -> sent.toString().contains("\"value\":\"replace member"));
+        assertThat(readChannel()).contains("Resolved. rehearsal is healthy");
+        assertThat(slack.sent(SLACK_ROOM))
+                .noneMatch(sent -> sent.matches("(?s).*\"button\".*\"(replace member|diagnose|ack) [\\w.]+\".*"));
         assertThat(slack.violations()).isEmpty();
         assertCommandConnects("slack", SLACK_USER, SLACK_ROOM);
     }

@@ -285,7 +285,7 @@ final class WrongValues {
                         changing,
                         "changing: {force: true}",
                         "14: policy.changing.force: unknown key; write one of approvals, from, expires, reason,"
-                                + " type-cluster-name"));
+                                + " type-cluster-name, terminal-approval"));
     }
 
     static Stream<Case> ofChats() {
