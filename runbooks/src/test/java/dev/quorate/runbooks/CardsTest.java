@@ -13,6 +13,7 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PlanExplanation;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
@@ -63,6 +64,19 @@ class CardsTest {
         Golden.matches("explanations", String.join("\n\n", explanations));
 
         assertThat(Runbooks.all()).extracting(Runbook::name).isSubsetOf(runbooks);
+    }
+
+    @Test
+    void a_note_on_a_member_is_left_out_only_if_a_cause_explains_that_member() {
+        var note = "The log on 10.0.1.2 is intact.";
+        var unexplained = CertificateFiles.renewalWith(9)
+                .withMoreRemarks(List.of(
+                        Remark.aboutHost("10.0.1.2", Remark.Kind.MEMBER_DOWN, note),
+                        Remark.of(Remark.Kind.MILDER, "Find the cause first. 10.0.1.2 is down.")));
+        var explained = unexplained.withMoreRemarks(List.of(Remark.of(Remark.Kind.CAUSE, "10.0.1.2 is stopped.")));
+
+        assertThat(PlanText.card(unexplained)).contains(note);
+        assertThat(PlanText.card(explained)).doesNotContain(note);
     }
 
     private void ofMembership() throws InterruptedException {

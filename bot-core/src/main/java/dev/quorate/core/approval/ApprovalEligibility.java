@@ -242,8 +242,13 @@ public final class ApprovalEligibility {
     }
 
     /// Returns why a `resume` or `retry` from this account does not count under a rule that demands the terminal.
-    public static Optional<Refusal> refuseOutsideTerminal(Request request, String account, String word) {
-        return request.rule().terminalApproval() && !TerminalApproval.isTerminalAccount(account)
+    ///
+    /// - `current`: the policy of now. Somebody who suspects the chat turns the demand on while a run is stopped
+    public static Optional<Refusal> refuseOutsideTerminal(
+            Request request, ApprovalPolicy current, String account, String word) {
+        var isDemanded = request.rule().terminalApproval()
+                || current.ruleFor(request.plan()).terminalApproval();
+        return isDemanded && !TerminalApproval.isTerminalAccount(account)
                 ? VoteRefusals.commandOutsideTerminal(request, word)
                 : Optional.empty();
     }

@@ -120,7 +120,8 @@ final class VoteRefusals {
                 RefusalCode.WRONG_ROOM,
                 "I did nothing.",
                 "The policy demands that this run is continued from the terminal, and not from a chat service.",
-                TerminalApproval.HOW + " `" + word + " " + shortDigest(request) + "`."));
+                TerminalApproval.HOW + " `" + word + " " + shortDigest(request)
+                        + "`. If too few people can do that, `abort` the run, and ask for a new plan."));
     }
 
     static Optional<Refusal> wrongClusterNamed(Request request, List<Vote> countedVotes, ClusterName named) {

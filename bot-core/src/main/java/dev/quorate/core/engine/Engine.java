@@ -236,7 +236,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,
-                new RunControlHandler(rooms, recorder, notifier, people, approvers, otherChats, expiry, clock),
+                new RunControlHandler(rooms, recorder, notifier, people, policy, approvers, otherChats, expiry, clock),
                 new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new AckHandler(people, rooms, notifier, watch));
         runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);

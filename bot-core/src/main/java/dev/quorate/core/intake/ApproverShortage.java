@@ -20,13 +20,15 @@ import java.util.stream.Stream;
 record ApproverShortage(People people, Notifier notifier, List<String> rooms) {
 
     /// - `command`: the request as one would type it
-    Optional<Refusal> findRefusal(Plan plan, Rule rule, String command) {
+    /// - `accountKind`: that of the asker's chat, where a colleague will most likely approve
+    Optional<Refusal> findRefusal(Plan plan, Rule rule, String command, String accountKind) {
         var asker = plan.ask().asker();
         var approvers = people.all().stream()
                 .filter(person -> rule.allows(person) && !person.name().equals(asker))
                 .filter(person -> listAccountKinds(person).anyMatch(this::hasRoom))
                 .toList();
         String why;
+        var colleague = "LOGIN";
         if (approvers.size() < rule.approvals()) {
             var names = approvers.stream().map(Person::name).sorted().toList();
             why = "It needs " + Amounts.count(rule.approvals(), "approval") + " from " + rule.groupNames() + " (not "
@@ -34,6 +36,9 @@ record ApproverShortage(People people, Notifier notifier, List<String> rooms) {
                     + (names.isEmpty() ? "nobody else" : "only " + Amounts.list(names))
                     + " in that group has an account for the rooms of "
                     + plan.ask().cluster() + ".";
+            if (!accountKind.equals(TerminalApproval.ACCOUNT_KIND) && !rule.terminalApproval()) {
+                colleague = "NAME --accounts " + accountKind + ":ID";
+            }
         } else if (rule.terminalApproval()
                 && approvers.stream()
                         .flatMap(this::listAccountKinds)
@@ -47,8 +52,9 @@ record ApproverShortage(People people, Notifier notifier, List<String> rooms) {
                 RefusalCode.SECOND_PERSON_NEEDED,
                 "I posted no plan, because too few people could approve it.",
                 why,
-                "To add a colleague, run `quorate init --add-person LOGIN` and `quorate reload` on the bot's machine,"
-                        + " and ask again. To get the plan and do it by hand, say `preview " + command + "`."));
+                "To add a colleague, run `quorate init --add-person " + colleague
+                        + "` and `quorate reload` on the bot's machine,"
+                        + " and ask again. To see the plan and its commands, say `preview " + command + "`."));
     }
 
     private Stream<String> listAccountKinds(Person person) {

@@ -129,7 +129,11 @@ public record PlanRequestHandler(
             case Plan plan -> {
                 var shortage = new ApproverShortage(
                                 people, notifier, queue.inventory().rooms())
-                        .findRefusal(plan, policy.ruleFor(plan), formatCommand(incoming, plan, planRequest));
+                        .findRefusal(
+                                plan,
+                                policy.ruleFor(plan),
+                                formatCommand(incoming, plan, planRequest),
+                                incoming.account().chat());
                 if (shortage.isPresent()) {
                     notifier.refuseInRoom(incoming, shortage.get());
                     return;

@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.ParsedCommand.RunAction;
@@ -37,6 +38,7 @@ public final class RunControlHandler {
     private final RunRecorder recorder;
     private final Notifier notifier;
     private final People people;
+    private final ApprovalPolicy policy;
     private final ApproverVerifier approvers;
     private final OtherChatAdvice otherChats;
     private final PlanExpiry expiry;
@@ -51,6 +53,7 @@ public final class RunControlHandler {
             RunRecorder recorder,
             Notifier notifier,
             People people,
+            ApprovalPolicy policy,
             ApproverVerifier approvers,
             OtherChatAdvice otherChats,
             PlanExpiry expiry,
@@ -59,6 +62,7 @@ public final class RunControlHandler {
         this.recorder = recorder;
         this.notifier = notifier;
         this.people = people;
+        this.policy = policy;
         this.approvers = approvers;
         this.otherChats = otherChats;
         this.expiry = expiry;
@@ -241,11 +245,10 @@ public final class RunControlHandler {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> refuseOutsideTerminal(
-            RunProgress run, RunAction action, IncomingMessage incoming) {
+    private Optional<Refusal> refuseOutsideTerminal(RunProgress run, RunAction action, IncomingMessage incoming) {
         return isConsent(action)
                 ? ApprovalEligibility.refuseOutsideTerminal(
-                        run.request(), incoming.account().toString(), commandWord(action))
+                        run.request(), policy, incoming.account().toString(), commandWord(action))
                 : Optional.empty();
     }
 

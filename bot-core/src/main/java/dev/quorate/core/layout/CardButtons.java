@@ -31,8 +31,8 @@ public final class CardButtons {
             case WAITING -> listWhileWaiting(card, showsEveryStep);
             case RUNNING ->
                 card.now().stopping() ? List.of() : List.of(new CardButton(ButtonId.STOP, "Stop run", Emphasis.DANGER));
-            case STOPPED -> List.of(new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY), ABORT_BUTTON);
-            case NEEDS_PERSON -> List.of(new CardButton(ButtonId.RETRY, "Retry step", Emphasis.PRIMARY), ABORT_BUTTON);
+            case STOPPED -> listWhileHalted(card, new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY));
+            case NEEDS_PERSON -> listWhileHalted(card, new CardButton(ButtonId.RETRY, "Retry step", Emphasis.PRIMARY));
             case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.of();
         };
     }
@@ -49,6 +49,10 @@ public final class CardButtons {
             buttons.addFirst(new CardButton(chooseApproveButton(card, showsEveryStep), "Approve", Emphasis.PRIMARY));
         }
         return List.copyOf(buttons);
+    }
+
+    private static List<CardButton> listWhileHalted(Card card, CardButton onward) {
+        return card.request().rule().terminalApproval() ? List.of(ABORT_BUTTON) : List.of(onward, ABORT_BUTTON);
     }
 
     /// Whether the plan waits for an approval that no chat service can give.

@@ -158,8 +158,10 @@ record CardSummaryRows(Card card) {
     }
 
     /// A runbook says what is wrong with its member. A cause or a milder cure that names the host says it better.
+    /// Without a cause, the runbook's note is all that the approver has.
     private boolean isExplainedByCause(Remark note) {
         return note.kind() == Remark.Kind.MEMBER_DOWN
+                && plan().typedRemarks().has(Remark.Kind.CAUSE)
                 && Stream.of(Remark.Kind.CAUSE, Remark.Kind.MILDER)
                         .flatMap(plan().typedRemarks()::wordsOfKind)
                         .flatMap(words -> Stream.of(words.split(" ", -1)))

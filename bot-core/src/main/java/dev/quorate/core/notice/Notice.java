@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Finding;
@@ -224,8 +225,10 @@ public sealed interface Notice {
         public String text() {
             var request = card.request();
             return "plan " + request.plan().digest().brief() + " already waits for approval: "
-                    + request.plan().title() + ". It " + request.describeNeededVotes()
-                    + ". Approve it on its card, or say `"
+                    + request.plan().title() + ". It " + request.describeNeededVotes(card.votes())
+                    + (TerminalApproval.isNext(request, card.votes())
+                            ? ". " + TerminalApproval.HOW + " `"
+                            : ". Approve it on its card, or say `")
                     + ApprovalDecision.approveCommand(request, card.votes()) + "`.";
         }
     }

@@ -38,7 +38,8 @@ record AddChatCommand(
 
     /// Changes the file, says what has happened, and returns the exit code.
     int edit() throws SetupException {
-        var adder = new ChatAdder(config, config.equals(Usage.DEFAULT_CONFIG), cluster, streams.dialog());
+        var adder = new ChatAdder(
+                config, config.toAbsolutePath().normalize().equals(Usage.DEFAULT_CONFIG), cluster, streams.dialog());
         var added = "The room " + chat.room()
                 + person.map(one -> " and the accounts of " + one.name() + " are")
                         .orElse(" is");

@@ -139,9 +139,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
             throws InterruptedException, SetupException {
         streams.print(List.of("Looking for etcd ..."));
         var result = setup.write(connectionOptions(), clock);
-        if (chat.isPresent()
-                && new AddChatCommand(config, chat.get(), Optional.empty(), parsePerson(), streams).edit()
-                        != ExitCode.GOOD) {
+        if (chat.isPresent() && !addFirstChat(setup, config, chat.get())) {
             return ExitCode.BAD;
         }
         var read = ConfigurationFile.read(config);
@@ -154,6 +152,19 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
         return streams.print(new InitNextSteps(config).describeNewConfiguration(result, chat.map(NewChat::kind)));
+    }
+
+    /// A new configuration names people after their logins.
+    private boolean addFirstChat(SetupWizard setup, Path config, NewChat chat) throws SetupException {
+        var person = parsePerson()
+                .map(one -> new NewPerson(
+                        one.login().map(SetupWizard::personNameOf).orElse(one.name()), one.accounts(), one.groups()));
+        try {
+            return new AddChatCommand(config, chat, Optional.empty(), person, streams).edit() == ExitCode.GOOD;
+        } catch (SetupException e) {
+            setup.undo();
+            throw e;
+        }
     }
 
     private Path chooseNewConfig() {

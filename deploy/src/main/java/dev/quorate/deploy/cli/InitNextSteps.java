@@ -40,13 +40,14 @@ record InitNextSteps(Path config) {
                                 .filter(login -> !login.equals(System.getProperty("user.name")))
                                 .toList(),
                         socket)));
-        if (result.people().size() == 1) {
+        if (chat.isPresent()) {
+            lines.addAll(describeChatColleague(chat.get()));
+        } else if (result.people().size() == 1) {
             lines.addAll(List.of(
                     "",
                     "To add the second person, who approves your repairs:",
                     "  " + Usage.commandLineFor("init --add-person LOGIN", config)));
         }
-        chat.ifPresent(kind -> lines.addAll(describeChatColleague(kind)));
         if (result.access().isEmpty() && result.role().isEmpty()) {
             lines.addAll(List.of(
                     "",

@@ -42,7 +42,7 @@ public record ChatAdder(Path config, boolean packaged, Optional<String> cluster,
             throw new SetupException(
                     "I cannot write the tokens next to " + config + " (" + e.getMessage() + "). Use sudo.");
         } catch (SetupException e) {
-            writer.deleteFiles();
+            writer.undo();
             throw e;
         }
     }
@@ -59,7 +59,8 @@ public record ChatAdder(Path config, boolean packaged, Optional<String> cluster,
         return meant.getFirst();
     }
 
-    /// A list under `defaults` stays as it is, because the other clusters use it too.
+    /// A list under `defaults` stays as it is, because the other clusters use it too. The room comes last,
+    /// because plans from other chats are shown in the first room of each chat.
     private List<Addition> listRoomAdditions(Inventory inventory, String room) {
         var name = inventory.name().value();
         if (inventory.rooms().contains(room)) {
@@ -68,7 +69,7 @@ public record ChatAdder(Path config, boolean packaged, Optional<String> cluster,
         if (ConfigurationFile.hasOwnRooms(config, name)) {
             return List.of(new Addition(List.of("clusters", name, "rooms"), List.of("- " + new TextNode(room))));
         }
-        var rooms = Stream.concat(Stream.of(room), inventory.rooms().stream())
+        var rooms = Stream.concat(inventory.rooms().stream(), Stream.of(room))
                 .map(TextNode::new)
                 .toList();
         return List.of(new Addition(List.of("clusters", name), List.of("rooms: " + rooms)));

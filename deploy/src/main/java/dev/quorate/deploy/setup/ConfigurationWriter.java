@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -9,14 +10,19 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Writes a configuration and the files next to it. Overwrites nothing, and removes the new files on failure.
 final class ConfigurationWriter {
     private final Path config;
     private final Optional<UserPrincipal> owner;
     private final Map<Path, NewFile> files = new LinkedHashMap<>();
+    private final List<Path> made = new ArrayList<>();
+    /// The size of a configuration that had only comments before `write` appended to it.
+    private OptionalLong sizeBefore = OptionalLong.empty();
 
     private record NewFile(String content, boolean isSecret) {}
 
@@ -55,7 +61,6 @@ final class ConfigurationWriter {
 
     /// Without a text, the configuration itself is not touched.
     void write(Optional<String> text) throws IOException {
-        var made = new ArrayList<Path>();
         try {
             Files.createDirectories(config.resolveSibling(".").normalize());
             for (var file : files.entrySet()) {
@@ -76,6 +81,7 @@ final class ConfigurationWriter {
                 made.add(Files.createFile(config));
                 makeReadable(config);
             }
+            sizeBefore = OptionalLong.of(Files.size(config));
             Files.writeString(config, (Files.size(config) > 0 ? "\n" : "") + text.get(), StandardOpenOption.APPEND);
         } catch (IOException e) {
             for (var file : made) {
@@ -85,14 +91,19 @@ final class ConfigurationWriter {
         }
     }
 
-    /// Takes back a `write` without a text.
-    void deleteFiles() throws SetupException {
+    /// Takes back what `write` has done.
+    void undo() throws SetupException {
         try {
-            for (var file : files.keySet()) {
+            if (sizeBefore.isPresent()) {
+                try (var file = FileChannel.open(config, StandardOpenOption.WRITE)) {
+                    file.truncate(sizeBefore.getAsLong());
+                }
+            }
+            for (var file : made) {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            throw new SetupException("I cannot delete an unused copy of a secret (" + e.getMessage() + ").");
+            throw new SetupException("I cannot remove what I have written in vain (" + e.getMessage() + ").");
         }
     }
 

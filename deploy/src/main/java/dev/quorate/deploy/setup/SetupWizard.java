@@ -159,6 +159,12 @@ public final class SetupWizard {
                 routes);
     }
 
+    /// Removes the configuration and the files that `write` has made, so that the corrected command can begin again.
+    public void undo() throws SetupException {
+        writer.undo();
+        dialog.say("I took back what I wrote to " + config + ". Correct the command, and run it again.");
+    }
+
     private List<Optional<SshTunnelPort>> chooseTunnels(List<Url> urls, SshRouteFinder routes)
             throws SetupException, InterruptedException {
         var chooser = new TunnelChooser(ssh, routes);

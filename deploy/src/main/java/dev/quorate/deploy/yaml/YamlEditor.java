@@ -28,7 +28,7 @@ public final class YamlEditor {
     /// edited, or has one of the keys already. A section in braces takes only a single line.
     ///
     /// - `section`: the keys that lead to it, in any letter case
-    /// - `lines`: keys in block style, not indented, with any comments; or `- "item"`, to begin a list with it
+    /// - `lines`: keys in block style, not indented, with any comments; or `- "item"`, to append it to a list
     public static Optional<String> add(String text, List<String> section, List<String> lines) {
         var body = PasteDamageCheck.withoutByteOrderMark(text);
         try {
@@ -53,7 +53,7 @@ public final class YamlEditor {
             }
             var start = offsetOf(parser.currentTokenLocation());
             if (parser.currentToken() == JsonToken.START_ARRAY) {
-                return Optional.of(insertIntoList(start, lines.getFirst()));
+                return Optional.of(appendToList(parser, start, lines.getFirst()));
             }
             if (!text.startsWith("{", start)) {
                 return Optional.of(insertIntoBlock(start, lines));
@@ -107,18 +107,24 @@ public final class YamlEditor {
                 break;
             }
         }
-        var lineBreak = lineBreak();
-        var added = lines.stream().map(indent::concat).collect(Collectors.joining(lineBreak));
-        var before = text.substring(0, end);
-        return before + (before.endsWith("\n") ? added + lineBreak : lineBreak + added) + text.substring(end);
+        return insertAfterLine(end, lines.stream().map(indent::concat).collect(Collectors.joining(lineBreak())));
     }
 
-    private String insertIntoList(int start, String item) {
-        if (text.startsWith("[", start)) {
-            return text.substring(0, start + 1) + item.replaceFirst("^- ", "") + ", " + text.substring(start + 1);
+    private String appendToList(YAMLParser parser, int start, String item) throws IOException {
+        var lastItem = start;
+        while (parser.nextToken() == JsonToken.VALUE_STRING) {
+            lastItem = offsetOf(parser.currentTokenLocation());
         }
-        var dash = text.lastIndexOf('-', start);
-        return text.substring(0, dash) + item + lineBreak() + indentAt(dash) + text.substring(dash);
+        if (text.startsWith("[", start)) {
+            return insertIntoBraces(offsetOf(parser.currentTokenLocation()), item.replaceFirst("^- ", ""));
+        }
+        return insertAfterLine(endOfLine(lastItem), indentAt(text.lastIndexOf('-', start)) + item);
+    }
+
+    /// `end` is the offset after that line's break, if it has one.
+    private String insertAfterLine(int end, String added) {
+        var before = text.substring(0, end);
+        return before + (before.endsWith("\n") ? added + lineBreak() : lineBreak() + added) + text.substring(end);
     }
 
     private String indentAt(int offset) {
@@ -141,7 +147,7 @@ public final class YamlEditor {
             var items = ConfigYamlParser.parse(NAME, added) instanceof YamlNode.Sequence more
                     ? more.nodes()
                     : List.<YamlNode>of();
-            return Stream.concat(items.stream(), list.nodes().stream())
+            return Stream.concat(list.nodes().stream(), items.stream())
                     .map(YamlEditor::toValue)
                     .toList();
         }

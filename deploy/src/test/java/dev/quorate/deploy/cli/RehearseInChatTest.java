@@ -357,7 +357,7 @@ final class RehearseInChatTest {
                 .isZero();
 
         var configuration = ConfigurationFile.read(config);
-        assertThat(configuration.rooms()).containsExactly(chat + ":" + channel, "console:ops");
+        assertThat(configuration.rooms()).containsExactly("console:ops", chat + ":" + channel);
         assertThat(configuration.people().findByAccount(new People.Account(chat, user)))
                 .isPresent();
         assertThat(ConfigurationFile.readChatKeys(config, chat))

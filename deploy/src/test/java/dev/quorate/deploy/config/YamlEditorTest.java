@@ -30,10 +30,11 @@ final class YamlEditorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        rooms: [a] # one~b: 1~       | rooms: ["x-1", a] # one~b: 1~
-        rooms: [~  a,~]~             | rooms: ["x-1", ~  a,~]~
-        rooms:~  # one~  - a-b~c: 1~ | rooms:~  # one~  - "x-1"~  - a-b~c: 1~
-        rooms:~- a~- b~c: 1~         | rooms:~- "x-1"~- a~- b~c: 1~
+        rooms: [a] # one~b: 1~         | rooms: [a, "x-1"] # one~b: 1~
+        rooms: [~  a,~]~               | rooms: [~  a, "x-1"~]~
+        rooms:~  # one~  - a-b #~c: 1~ | rooms:~  # one~  - a-b #~  - "x-1"~c: 1~
+        rooms:~- a~- b~c: 1~           | rooms:~- a~- b~- "x-1"~c: 1~
+        rooms:~  - a                   | rooms:~  - a~  - "x-1"
         """)
     void an_item_is_added_to_a_list_of_any_style(String before, String after) {
         assertThat(YamlEditor.add(before.replace("~", "\n"), List.of("rooms"), List.of("- \"x-1\"")))

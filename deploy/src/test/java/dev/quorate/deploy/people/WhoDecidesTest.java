@@ -94,6 +94,39 @@ final class WhoDecidesTest {
     }
 
     @Test
+    void the_demand_also_holds_for_a_run_that_had_halted_before_it_was_turned_on() throws Exception {
+        start(TEAM, "");
+        bot.cluster.breakEtcd(2);
+        bot.says(SLACK, "UCAROL", "approve " + bot.plan(REPLACE));
+        bot.awaits(RunState.NEEDS_PERSON);
+        bot.cluster.repairEtcd(2);
+        bot.engine().close();
+        startWith(TEAM, TERMINAL);
+
+        bot.says(SLACK, "UCAROL", "retry");
+
+        slack.await(notice -> notice.text().contains("continued from the terminal"), Await.DEADLINE);
+        assertThat(bot.record()).noneMatch(RunEvent.RetryAsked.class::isInstance);
+        bot.says("bob", "retry");
+        bot.awaits(RunState.DONE);
+    }
+
+    @Test
+    void the_card_of_a_halted_run_names_the_terminal_instead_of_a_button() throws Exception {
+        start(TEAM, TERMINAL);
+        bot.cluster.breakEtcd(2);
+        bot.approve(bot.plan(REPLACE));
+        var card = ((Notice.CardShown) bot.awaitNotice(notice ->
+                        notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.NEEDS_PERSON))
+                .card();
+
+        assertThat(CardButtons.of(card, true))
+                .extracting(CardButtons.CardButton::id)
+                .containsExactly(ButtonId.ABORT);
+        assertThat(CardFooter.of(card, true)).containsSubsequence("quorate chat", "retry " + planOf(card));
+    }
+
+    @Test
     void the_demand_is_off_by_default_and_extends_to_riskier_plans_only() {
         assertThat(listDemands("")).containsExactly(false, false, false);
         assertThat(listDemands(TERMINAL)).containsExactly(false, true, true);
@@ -125,6 +158,16 @@ final class WhoDecidesTest {
         assertThat(refusal).containsSubsequence(why, "quorate init --add-person", "`preview replace member 10.0.1.2`");
         assertThat(bot.journal.runs()).isEmpty();
         assertThat(bot.reply("alice", "preview replace member 10.0.1.2")).isInstanceOf(Notice.PlanPreviewed.class);
+    }
+
+    @Test
+    void a_lone_asker_in_slack_is_told_to_add_an_account_of_slack() throws Exception {
+        start(ALICE, "");
+
+        bot.says(SLACK, "UALICE", REPLACE);
+
+        assertThat(slack.await(Notice.Refused.class::isInstance, Await.DEADLINE).text())
+                .contains("`quorate init --add-person NAME --accounts slack:ID`");
     }
 
     @Test
@@ -176,12 +219,16 @@ final class WhoDecidesTest {
     }
 
     private void start(String people, String policy) {
+        bot.cluster.wipeMemberData(2);
+        startWith(people, policy);
+    }
+
+    private void startWith(String people, String policy) {
         var configuration = ConfigurationFile.read(folder.write(yaml(people, policy)));
         bot.rooms = configuration.rooms();
         bot.chat = new ScriptedChat("console", "unix");
         bot.otherChats = List.of(slack);
         bot.configuration.people(configuration.people()).policy(configuration.policy());
-        bot.cluster.wipeMemberData(2);
         bot.start();
         isStarted = true;
     }

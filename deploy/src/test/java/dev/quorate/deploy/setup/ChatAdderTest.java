@@ -52,7 +52,7 @@ final class ChatAdderTest {
         var read = ConfigurationFile.read(folder.file());
         assertThat(read.inventories())
                 .extracting(cluster -> cluster.rooms())
-                .containsExactly(List.of("console:ops"), List.of(ROOM, "console:ops"));
+                .containsExactly(List.of("console:ops"), List.of("console:ops", ROOM));
         assertThat(read.people().accounts("dana.smith")).contains(new Account("mattermost", USER));
         assertThat(read.chats().console().orElseThrow().sharedSocket()).isEmpty();
         var copy = read.chats().services().getFirst().secrets().getFirst().path();
