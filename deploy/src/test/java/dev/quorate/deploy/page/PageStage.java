@@ -104,7 +104,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
         });
         engine = TestBot.builder(clock, store)
                 .clusters(clusters.keySet().stream().map(this::watched).toList())
-                .people(people("alice", "bob"))
+                .people(people("alice", "bob", "carol"))
                 .withoutRateLimit()
                 .watch(new WatchSettings(Map.of(), true, WatchSettings.DEFAULT_INTERVAL))
                 .build();
