@@ -103,8 +103,11 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         if (!given.has(ADD_PERSON) && (given.has(ACCOUNTS) || given.has(GROUPS))) {
             throw given.usageError("--accounts and --groups need --add-person.");
         }
-        if (given.has(ADD_CHAT) ? given.has(ADD_SSH) : given.has(ChatOptions.SET)) {
-            throw given.usageError("--set needs --add-chat, which cannot be combined with --add-ssh.");
+        if (given.has(ChatOptions.SET) && !given.has(ADD_CHAT)) {
+            throw given.usageError("--set needs --add-chat.");
+        }
+        if (given.has(ADD_CHAT) && given.has(ADD_SSH)) {
+            throw given.usageError("Run --add-chat and --add-ssh as two commands.");
         }
         var chat = given.get(ADD_CHAT).map(room -> ChatOptions.parse(given, ADD_CHAT, room));
         if (chat.isPresent() && !ConfigurationFinder.isBlank(findConfigToEditOrWrite())) {

@@ -84,9 +84,7 @@ final class ConfigurationWriter {
             sizeBefore = OptionalLong.of(Files.size(config));
             Files.writeString(config, (Files.size(config) > 0 ? "\n" : "") + text.get(), StandardOpenOption.APPEND);
         } catch (IOException e) {
-            for (var file : made) {
-                Files.deleteIfExists(file);
-            }
+            deleteNewFiles();
             throw e;
         }
     }
@@ -99,11 +97,16 @@ final class ConfigurationWriter {
                     file.truncate(sizeBefore.getAsLong());
                 }
             }
-            for (var file : made) {
-                Files.deleteIfExists(file);
-            }
+            deleteNewFiles();
         } catch (IOException e) {
-            throw new SetupException("I cannot remove what I have written in vain (" + e.getMessage() + ").");
+            throw new SetupException(
+                    "The setup failed, and I cannot remove its files next to " + config + " (" + e.getMessage() + ").");
+        }
+    }
+
+    private void deleteNewFiles() throws IOException {
+        for (var file : made) {
+            Files.deleteIfExists(file);
         }
     }
 
