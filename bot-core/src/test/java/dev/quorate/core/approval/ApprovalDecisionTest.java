@@ -72,6 +72,17 @@ class ApprovalDecisionTest {
     }
 
     @Test
+    void stored_approvals_from_a_chat_alone_permit_nothing_if_the_rule_demands_the_terminal() {
+        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, true);
+        var request = new Request(Plans.replace(), rule, POSTED, POSTED.plus(rule.expires()));
+        List<Vote> inChat = List.of(yes(request, BOB, "slack:U1", SOON), yes(request, CAROL, "slack:U2", SOON));
+
+        assertThat(ApprovalDecision.of(request, inChat, SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(request, List.of(yes(request, BOB)), SOON))
+                .isInstanceOf(ApprovalDecision.Permitted.class);
+    }
+
+    @Test
     void one_colleague_who_is_on_call_is_enough() {
         var request = one();
         assertThat(with(request, List.of(), yes(request, BOB), BOB, SOON))

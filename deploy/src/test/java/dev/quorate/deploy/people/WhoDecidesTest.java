@@ -203,7 +203,8 @@ final class WhoDecidesTest {
                 "abort",
                 "quiet 1h",
                 "ack",
-                "logs 10.0.1.2");
+                "logs 10.0.1.2",
+                "changes /app");
         for (var command : commands) {
             assertThat(bot.reply(login, command))
                     .as(command)
