@@ -77,7 +77,7 @@ final class ReleasedCardsTest {
         var running = ReleasedThreadsTest.card(store, "slack", ReleasedStore.newest(journal, "prod-us"));
         var waiting = ReleasedThreadsTest.card(store, "slack", ReleasedStore.newest(journal, "prod-ap"));
 
-        try (var slack = slack(channels);
+        try (var slack = slack(RELEASE, channels, wall);
                 var engine = ReleasedStore.configured(RELEASE, folder, store, clock)
                         .watch(WATCH)
                         .build();
@@ -108,7 +108,7 @@ final class ReleasedCardsTest {
         assertThat(open.findHashMismatch()).isEmpty();
     }
 
-    private static void endsOnCard(SqlAuditRecord journal, FakeSlack slack, String cluster, String card) {
+    static void endsOnCard(SqlAuditRecord journal, FakeSlack slack, String cluster, String card) {
         ReleasedThreadsTest.awaitTold(journal, cluster);
         assertThat(slack.reads(
                         slack.message(ReleasedStore.slackChannel(cluster), card).orElseThrow()))
@@ -116,9 +116,9 @@ final class ReleasedCardsTest {
                 .doesNotContain("[Stop", "[Approve");
     }
 
-    private FakeSlack slack(String resource) throws IOException, InterruptedException {
+    static FakeSlack slack(String release, String resource, Clock wall) throws IOException, InterruptedException {
         var channels = JsonParser.parseString(
-                        new String(ReleasedStore.bytes(RELEASE, resource), StandardCharsets.UTF_8))
+                        new String(ReleasedStore.bytes(release, resource), StandardCharsets.UTF_8))
                 .getAsJsonObject();
         var slack = FakeSlack.start(wall);
         for (var channel : channels.keySet()) {
