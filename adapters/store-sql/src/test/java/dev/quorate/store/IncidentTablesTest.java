@@ -42,6 +42,7 @@ final class IncidentTablesTest {
                             new Quorum(0, 0),
                             List.of(new IncidentFault(
                                     "disk-full", "10.0.1.2", IncidentFault.Role.CAUSE, "Its disk is full."))))
+            .with(AT, new IncidentEvent.Assessed(Service.SPLIT, new Quorum(0, 0), List.of(), Optional.of(AT)))
             .with(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
             .with(AT, new IncidentEvent.Reminded("m2", List.of()))
             .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""))

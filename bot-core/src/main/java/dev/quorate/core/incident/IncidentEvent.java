@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -29,9 +30,20 @@ public sealed interface IncidentEvent {
     /// The values behind a diagnosis, recorded whenever they change. Releases up to 0.4.0 did not record them.
     ///
     /// - `quorum`: has no voters if the members could not be counted
-    record Assessed(Service service, Quorum quorum, List<IncidentFault> faults) implements IncidentEvent {
+    /// - `since`: when the change was first seen, if that is known. The watch confirms a fault before it records it
+    record Assessed(Service service, Quorum quorum, List<IncidentFault> faults, Optional<Instant> since)
+            implements IncidentEvent {
         public Assessed {
             faults = List.copyOf(faults);
+        }
+
+        public Assessed(Service service, Quorum quorum, List<IncidentFault> faults) {
+            this(service, quorum, faults, Optional.empty());
+        }
+
+        /// When this state began. That is never before `earliest`, the start of the state that it ends.
+        public Instant findStart(Instant recorded, Instant earliest) {
+            return since.map(seen -> seen.isBefore(earliest) ? earliest : seen).orElse(recorded);
         }
 
         /// Whether they differ at most in the figures of their findings.

@@ -1,10 +1,10 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
+import dev.quorate.core.incident.TimeFormat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The causes of an incident as they were known in the end. A symptom is named only where no cause was found.
-record CauseText(Incident incident, List<RunRecap> runs) {
+record CauseText(Incident incident, List<RunRecap> runs, TimeFormat times) {
 
     CauseText {
         runs = List.copyOf(runs);
     }
 
     /// A finding is in the present tense, so it gets its time.
-    static String seenAt(String summary, Instant at) {
+    static String seenAt(String summary, Instant at, TimeFormat times) {
         var text = summary.endsWith(".") ? summary.substring(0, summary.length() - 1) : summary;
-        return text + " (seen at " + Utc.clock(at) + ").";
+        return text + " (seen at " + times.format(at) + ").";
     }
 
     /// Never empty.
@@ -33,7 +33,7 @@ record CauseText(Incident incident, List<RunRecap> runs) {
             return causes;
         }
         // A plan can know the cause before the watch has looked again.
-        var ofPlans = runs.reversed().stream().flatMap(run -> run.findCause().stream());
+        var ofPlans = runs.reversed().stream().flatMap(run -> run.findCause(times).stream());
         return Stream.of(ofPlans.limit(1).toList(), listLosses())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
@@ -49,7 +49,7 @@ record CauseText(Incident incident, List<RunRecap> runs) {
         for (var assessed : incident.eventsOf(IncidentEvent.Assessed.class)) {
             assessed.event().faults().stream()
                     .filter(fault -> fault.role() == role)
-                    .forEach(fault -> byKey.putIfAbsent(fault.key(), seenAt(fault.summary(), assessed.at())));
+                    .forEach(fault -> byKey.putIfAbsent(fault.key(), seenAt(fault.summary(), assessed.at(), times)));
         }
         return List.copyOf(byKey.values());
     }

@@ -2,10 +2,10 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Service;
+import dev.quorate.core.incident.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What clients got from the cluster during an incident. The watch polls, so each time can be late by one poll.
-record ImpactText(Incident incident, List<RunRecap> runs) {
+record ImpactText(Incident incident, List<RunRecap> runs, TimeFormat times) {
 
     /// `end` is empty while it lasts.
     private record Period(Service service, Instant start, Optional<Instant> end) {
@@ -34,7 +34,7 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
 
     /// Never empty.
     List<String> describe() {
-        var ofRuns = runs.stream().filter(RunRecap::hasStarted).flatMap(run -> run.describeOutage().stream());
+        var ofRuns = runs.stream().filter(RunRecap::hasStarted).flatMap(run -> run.describeOutage(times).stream());
         if (!incident.isAssessed()) {
             var reported = "The watch reported: \"" + incident.title() + "\"";
             return Stream.concat(Stream.of(reported), ofRuns).toList();
@@ -59,7 +59,7 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
                     .ifPresent(items::add);
         } else if (incident.isOpen() && periods.getLast().service() == Service.SERVING) {
             items.add("Reads and writes have worked since "
-                    + Utc.clock(periods.getLast().start()) + ".");
+                    + times.format(periods.getLast().start()) + ".");
         }
         return items;
     }
@@ -98,7 +98,9 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
             } else if (entry.event() instanceof IncidentEvent.Returned(var since)) {
                 onset = Optional.of(since);
             } else if (entry.event() instanceof IncidentEvent.Assessed assessed) {
-                begin(periods, assessed.service(), onset.orElse(entry.at()));
+                var earliest =
+                        periods.isEmpty() ? Instant.MIN : periods.getLast().start();
+                begin(periods, assessed.service(), onset.orElse(assessed.findStart(entry.at(), earliest)));
                 onset = Optional.empty();
             } else if (entry.event() instanceof IncidentEvent.Closed(var since, _) && !periods.isEmpty()) {
                 periods.add(periods.removeLast().endAt(since));
@@ -121,11 +123,11 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
     private String describe(Service service, List<Period> periods) {
         var last = periods.getLast();
         if (last.end().isEmpty()) {
-            return service.describe() + " This began at about " + Utc.clock(last.start()) + ".";
+            return service.describe() + " This began at about " + times.format(last.start()) + ".";
         }
         var total = Amounts.duration(periods.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus));
-        var from = Utc.clock(periods.getFirst().start());
-        var to = Utc.clock(last.end().orElseThrow());
+        var from = times.format(periods.getFirst().start());
+        var to = times.format(last.end().orElseThrow());
         var when = periods.size() == 1
                 ? " for about " + total + ", from " + from + " to " + to
                 : " " + periods.size() + " times between " + from + " and " + to + ", for about " + total + " in all";

@@ -5,9 +5,11 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An incident in words, for `history`, `brief` and the post-mortem.
 ///
@@ -50,9 +53,14 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
     }
 
     @Override
+    public TimeFormat timeFormat() {
+        return TimeFormat.of(Stream.concat(incident.listTimes(), runs.stream().flatMap(RunRecap::listTimes)));
+    }
+
+    @Override
     public Recap recap() {
-        var causes = new CauseText(incident, runs);
-        var impact = new ImpactText(incident, runs);
+        var causes = new CauseText(incident, runs, timeFormat());
+        var impact = new ImpactText(incident, runs, timeFormat());
         var losses = causes.listLosses();
         var repairs = new RepairsText(runs, !incident.isOpen(), !losses.isEmpty());
         var leftToDo = new ArrayList<>(repairs.listLeftToDo());
@@ -77,9 +85,7 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         return name()
                 + incident.end()
                         .map(end -> " is over. It lasted " + formatDuration(end) + ", from " + Utc.day(began) + " to "
-                                + (Utc.date(began).equals(Utc.date(end.since()))
-                                        ? Utc.clock(end.since())
-                                        : Utc.day(end.since()))
+                                + timeFormat().format(end.since())
                                 + ".")
                         .orElse(" is open. It began at " + Utc.day(began) + ".")
                 + (returns == 0
@@ -92,7 +98,7 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         var repairs = new ArrayList<>(runs.stream()
                 .filter(one ->
                         RepairsText.isChange(one.run()) || !one.run().state().isOver())
-                .map(RunRecap::describeRepair)
+                .map(one -> one.describeRepair(timeFormat()))
                 .toList());
         incident.requestedPlans().stream()
                 .filter(plan -> runOf(plan).isEmpty())
@@ -103,15 +109,28 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
                             ? "No plan has changed the cluster so far."
                             : "No plan changed the cluster. The fault ended by itself, or somebody repaired it by"
                                     + " hand.");
+        } else if (!incident.isOpen() && hasOnlyUnfinishedChanges()) {
+            // It stands first, because a recap's line has only its first items.
+            repairs.addFirst("No plan was completed, and the record does not say what ended the fault.");
         }
         return repairs;
+    }
+
+    /// A plan that is still open, or that cannot be read, may be the one that ended the fault.
+    private boolean hasOnlyUnfinishedChanges() {
+        var changes =
+                runs.stream().map(RunRecap::run).filter(RepairsText::isChange).toList();
+        return !changes.isEmpty()
+                && changes.stream().allMatch(run -> run.state().isOver() && run.state() != RunState.DONE)
+                && incident.requestedPlans().stream()
+                        .allMatch(plan -> runOf(plan).isPresent());
     }
 
     /// Returns the facts by their headings; none is empty.
     public SequencedMap<String, String> facts() {
         var facts = new LinkedHashMap<String, String>();
         facts.put("What", incident.title());
-        facts.put("Cause", listFirstFew(new CauseText(incident, runs).listCauses(), " "));
+        facts.put("Cause", listFirstFew(new CauseText(incident, runs, timeFormat()).listCauses(), " "));
         facts.put("Began", Utc.day(incident.opened().since()));
         facts.put("Called", describeWhoWasCalled());
         facts.put("Acknowledged by", describeOwners());
@@ -163,12 +182,13 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         return calls.isEmpty()
                 ? "nobody"
                 : listPeople(calls.getFirst().event().people()) + " at "
-                        + Utc.clock(calls.getFirst().at()) + (times > 1 ? ", " + times + " times in all" : "");
+                        + timeFormat().format(calls.getFirst().at())
+                        + (times > 1 ? ", " + times + " times in all" : "");
     }
 
     private String describeOwners() {
         var acks = incident.eventsOf(IncidentEvent.Acknowledged.class).stream()
-                .map(ack -> ack.event().person() + " at " + Utc.clock(ack.at()))
+                .map(ack -> ack.event().person() + " at " + timeFormat().format(ack.at()))
                 .toList();
         return acks.isEmpty() ? "nobody" : listFirstFew(acks, ", then ");
     }
@@ -199,11 +219,11 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
     }
 
     /// One event as one line.
-    public static String describeEntry(IncidentEntry entry) {
+    public static String describeEntry(IncidentEntry entry, TimeFormat times) {
         return TextEscaper.escapeLine(
                 switch (entry.event()) {
                     case IncidentEvent.Opened opened ->
-                        "The fault was first seen at " + Utc.clock(opened.since()) + ".";
+                        "The fault was first seen at " + times.format(opened.since()) + ".";
                     case IncidentEvent.Repeated _ -> "An incident on the same topic had ended within the last hour.";
                     case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
                         (headline + " " + cause).strip();
@@ -216,8 +236,9 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
                     case IncidentEvent.PlanAsked(_, var plan, var title, var asker) ->
                         "Plan " + plan + " by " + asker + ": " + title + ".";
                     case IncidentEvent.Continued _ -> "The bot was restarted or reloaded, and continued the incident.";
-                    case IncidentEvent.Closed(var since, var state) -> "Resolved at " + Utc.clock(since) + ". " + state;
-                    case IncidentEvent.Returned(var since) -> "The fault came back at " + Utc.clock(since) + ".";
+                    case IncidentEvent.Closed(var since, var state) ->
+                        "Resolved at " + times.format(since) + ". " + state;
+                    case IncidentEvent.Returned(var since) -> "The fault came back at " + times.format(since) + ".";
                 });
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -43,7 +44,18 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
     }
 
     @Override
+    public TimeFormat timeFormat() {
+        return TimeFormat.of(listTimes());
+    }
+
+    Stream<Instant> listTimes() {
+        return Stream.concat(
+                Stream.of(run.plan().observedAt()), entries.stream().map(RunEntry::at));
+    }
+
+    @Override
     public Recap recap() {
+        var times = timeFormat();
         var repairs = new RepairsText(List.of(this), run.state() == RunState.DONE && areAllUp(), false);
         var leftToDo = new ArrayList<>(repairs.listLeftToDo());
         if (run.state() == RunState.DONE && run.quorum().voters() > 0 && !areAllUp()) {
@@ -54,9 +66,9 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         }
         return new Recap(
                 describeState(),
-                findCause().map(List::of).orElseGet(() -> List.of(describeMissingCause())),
-                describeImpact(),
-                List.of(describeRepair()),
+                findCause(times).map(List::of).orElseGet(() -> List.of(describeMissingCause())),
+                describeImpact(times),
+                List.of(describeRepair(times)),
                 repairs.describeData(List.of(), "The record shows no loss of data."),
                 leftToDo);
     }
@@ -77,11 +89,11 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
     }
 
     /// The cause that its card gave.
-    Optional<String> findCause() {
+    Optional<String> findCause(TimeFormat times) {
         return Stream.of(Remark.Kind.CAUSE, Remark.Kind.ADVISED)
                 .flatMap(run.plan().typedRemarks()::wordsOfKind)
                 .findFirst()
-                .map(words -> CauseText.seenAt(words, run.plan().observedAt()));
+                .map(words -> CauseText.seenAt(words, run.plan().observedAt(), times));
     }
 
     private String describeMissingCause() {
@@ -94,7 +106,7 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
     }
 
     /// What was asked for, by whom, who approved it, and how it ended.
-    String describeRepair() {
+    String describeRepair(TimeFormat times) {
         var asked = run.request().asker() + " asked for \"" + run.plan().title() + "\" (plan " + shortId() + ")";
         if (!hasStarted()) {
             return asked + (run.state().isOver() ? ". It never ran: " + run.stateLabel() : ". It waits for approval")
@@ -103,9 +115,9 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         var approvals = Vote.approvals(run.votes());
         var approvers = approvals.stream().map(Vote::voterLabel).distinct().toList();
         var approved = approvals.isEmpty()
-                ? "it started at " + Utc.clock(run.permitted())
+                ? "it started at " + times.format(run.permitted())
                 : Amounts.list(approvers) + " approved it at "
-                        + Utc.clock(approvals.getLast().at());
+                        + times.format(approvals.getLast().at());
         return asked + ", and " + approved + ". " + describeOutcome();
     }
 
@@ -135,7 +147,7 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
                 : " " + Amounts.list(hosts) + Amounts.plural(hosts.size(), " has", " have") + " a new member id now.";
     }
 
-    private List<String> describeImpact() {
+    private List<String> describeImpact(TimeFormat times) {
         if (run.plan().start().quorum().voters() == 0) {
             return List.of("The record does not say whether reads and writes worked.");
         }
@@ -143,16 +155,16 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         if (run.plan().fingerprint().isRaised(Alarm.Kind.NOSPACE)) {
             impact.add("etcd refused writes (alarm NOSPACE) when the plan was made.");
         }
-        impact.add(describeOutage().orElse("The cluster had a quorum at every check."));
+        impact.add(describeOutage(times).orElse("The cluster had a quorum at every check."));
         ImpactText.describeWorst(listReadings().stream().map(Reading::quorum)).ifPresent(impact::add);
-        if (!run.plan().start().quorum().holds() || findCause().isPresent()) {
+        if (!run.plan().start().quorum().holds() || findCause(times).isPresent()) {
             impact.add("The record does not say when the fault began.");
         }
         return impact;
     }
 
     /// The time without a quorum, as far as the plan and its steps have observed it.
-    Optional<String> describeOutage() {
+    Optional<String> describeOutage(TimeFormat times) {
         var readings = listReadings();
         var lost = readings.stream().dropWhile(one -> one.quorum().holds()).toList();
         if (lost.isEmpty() || readings.getFirst().quorum().voters() == 0) {
@@ -163,10 +175,10 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
                 lost.reversed().stream().takeWhile(one -> one.quorum().holds()).reduce((_, earlier) -> earlier);
         var about = lost.size() == readings.size() ? "at least " : "about ";
         return Optional.of(back.map(end -> "The cluster had no quorum for " + about
-                        + Amounts.duration(Duration.between(from, end.at())) + ", until " + Utc.clock(end.at())
+                        + Amounts.duration(Duration.between(from, end.at())) + ", until " + times.format(end.at())
                         + ", so reads and writes failed.")
-                .orElse("The cluster had no quorum from " + Utc.clock(from) + " to the last check of plan " + shortId()
-                        + "."));
+                .orElse("The cluster had no quorum from " + times.format(from) + " to the last check of plan "
+                        + shortId() + "."));
     }
 
     private List<Reading> listReadings() {

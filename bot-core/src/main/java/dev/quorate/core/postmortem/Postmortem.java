@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Service;
+import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.Episode;
 import dev.quorate.core.notice.IncidentSummary;
@@ -58,7 +59,7 @@ public record Postmortem(
             case IncidentSummary summary -> {
                 var incident = summary.incident();
                 var story = new ArrayList<>(List.of(recap.state()));
-                describeResponse(incident).ifPresent(story::add);
+                describeResponse(incident, summary.timeFormat()).ifPresent(story::add);
                 story.addAll(recap.repairs());
                 yield new Postmortem(
                         episode,
@@ -136,14 +137,14 @@ public record Postmortem(
         };
     }
 
-    private static Optional<String> describeResponse(Incident incident) {
+    private static Optional<String> describeResponse(Incident incident, TimeFormat times) {
         var owner = incident.eventsOf(IncidentEvent.Acknowledged.class).stream()
                 .findFirst()
-                .map(ack -> ack.event().person() + " acknowledged the incident at " + Utc.clock(ack.at()) + ".");
+                .map(ack -> ack.event().person() + " acknowledged the incident at " + times.format(ack.at()) + ".");
         return incident.eventsOf(IncidentEvent.Called.class).stream()
                 .findFirst()
-                .map(call -> "Quorate called " + listPeople(call.event().people()) + " at " + Utc.clock(call.at()) + "."
-                        + owner.map(" "::concat).orElse(""))
+                .map(call -> "Quorate called " + listPeople(call.event().people()) + " at " + times.format(call.at())
+                        + "." + owner.map(" "::concat).orElse(""))
                 .or(() -> owner);
     }
 

@@ -32,6 +32,8 @@ final class Timeline {
     private final Set<String> told = new HashSet<>();
 
     private Optional<IncidentEvent.Assessed> lastAssessment = Optional.empty();
+    /// When the fault last began, or what clients get last changed.
+    private Instant periodStart = Instant.MIN;
 
     private Timeline() {}
 
@@ -58,7 +60,10 @@ final class Timeline {
     private void addIncidentEntry(IncidentEntry entry, IncidentSummary summary) {
         var at = entry.at();
         switch (entry.event()) {
-            case IncidentEvent.Opened opened -> add(opened.since(), Kind.FAULT, "Quorate first saw the fault.");
+            case IncidentEvent.Opened opened -> {
+                periodStart = opened.since();
+                add(opened.since(), Kind.FAULT, "Quorate first saw the fault.");
+            }
             case IncidentEvent.Repeated _ ->
                 add(at, Kind.FAULT, "An incident of the same kind had ended within the last hour.");
             case IncidentEvent.Diagnosed(var headline, var cause, _, _) -> {
@@ -68,7 +73,7 @@ final class Timeline {
             }
             case IncidentEvent.Assessed assessed -> {
                 if (summary.incident().isAssessed()) {
-                    addAssessment(at, assessed);
+                    addAssessment(assessed.findStart(at, periodStart), assessed);
                 }
             }
             case IncidentEvent.Called(_, var urgency, var people) -> {
@@ -90,6 +95,7 @@ final class Timeline {
                 add(since, Kind.RECOVERY, ("The incident ended. " + state).strip());
             case IncidentEvent.Returned(var since) -> {
                 told.clear();
+                periodStart = since;
                 lastAssessment = Optional.empty();
                 add(since, Kind.FAULT, "The fault came back.");
             }
@@ -116,6 +122,9 @@ final class Timeline {
         var news = new ArrayList<>(faults);
         var hasServiceChanged =
                 before.filter(last -> last.service() == now.service()).isEmpty();
+        if (hasServiceChanged && before.isPresent()) {
+            periodStart = at;
+        }
 
         // While a plan runs, the watch names no fault, and the picture shows how the members come and go.
         var hasCountChanged = !now.faults().isEmpty()

@@ -58,7 +58,7 @@ record IncidentTracker(
         if (isNew && (isCall || incident.entries().size() < MAX_EVENTS)) {
             recorder.addEvent(incident.id(), diagnosis);
         }
-        recordAssessment(incident, found, isCall);
+        recordAssessment(incident, message, found, isCall);
         if (isCall) {
             var urgency = found.marks().stream().anyMatch(FaultKeys::isOutageOrLoss) ? Urgency.OUTAGE : fault.urgency();
             recorder.addEvent(incident.id(), new IncidentEvent.Called(message.id(), urgency, people));
@@ -67,7 +67,7 @@ record IncidentTracker(
     }
 
     /// The end of an outage is always recorded, or the outage would seem to last as long as the incident.
-    private void recordAssessment(Incident incident, FaultExplanation found, boolean isCall) {
+    private void recordAssessment(Incident incident, PostedNotice message, FaultExplanation found, boolean isCall) {
         var now = found.assessment()
                 .orElseGet(() -> IncidentAssessor.assessUnseen(found.report().findings()));
         var last = incident.assessment();
@@ -75,15 +75,19 @@ record IncidentTracker(
                 .isPresent();
         if (last.filter(now::isLike).isEmpty()
                 && (isCall || endsOutage || incident.entries().size() < MAX_EVENTS)) {
-            recorder.addEvent(incident.id(), withPodNames(now));
+            // An outage counts from when it was first seen, because its call waits for a confirmation.
+            var since = isCall && now.service() != Service.SERVING
+                    ? Optional.of(message.returned())
+                    : Optional.<Instant>empty();
+            recorder.addEvent(incident.id(), toRecorded(now, since));
         }
     }
 
-    /// The post-mortem shows these words as they are recorded.
-    private IncidentEvent.Assessed withPodNames(IncidentEvent.Assessed assessment) {
+    /// Pods get their names here, because the post-mortem shows these words as they are recorded.
+    private IncidentEvent.Assessed toRecorded(IncidentEvent.Assessed assessment, Optional<Instant> since) {
         var faults = assessment.faults().stream()
                 .map(one -> new IncidentFault(one.code(), one.host(), one.role(), podNames.shorten(one.summary())));
-        return new IncidentEvent.Assessed(assessment.service(), assessment.quorum(), faults.toList());
+        return new IncidentEvent.Assessed(assessment.service(), assessment.quorum(), faults.toList(), since);
     }
 
     private Optional<Incident> reopen(PostedNotice message) {

@@ -52,12 +52,15 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
 
     List<TimelineEntry> buildTimeline() {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
+        var times = summary().timeFormat();
         // An assessment only repeats its diagnosis as values.
         var own = incident.entries().stream()
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.Assessed))
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
                 .map(entry -> new TimelineEntry(
-                        entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.describeEntry(entry)));
+                        entry.at(),
+                        entry.event().getClass().getSimpleName(),
+                        IncidentSummary.describeEntry(entry, times)));
         return Stream.concat(own, runs.stream().flatMap(IncidentHistory::listPlanEvents))
                 .sorted(Comparator.comparing(TimelineEntry::at))
                 .toList();

@@ -3,16 +3,25 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Service;
+import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.RunRecap;
+import dev.quorate.core.postmortem.Postmortem;
+import dev.quorate.core.postmortem.TimelineRow;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +104,78 @@ final class RecapTest {
         assertThat(brief())
                 .contains("It lasted 5 min", "had no quorum for about ", "No plan changed the cluster.")
                 .containsPattern("no quorum for about (50 s|1 min)");
+    }
+
+    @Test
+    void an_outage_during_an_incident_counts_from_when_it_was_first_seen() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(120);
+        var killed = bot.clock.now();
+        bot.cluster().kill(3);
+        bot.seconds(60);
+
+        var incidents = bot.journal.toStore().incidents();
+        var incident = new Incident(incidents.entries(incidents.all().getFirst()));
+        var outage = incident.eventsOf(IncidentEvent.Assessed.class).stream()
+                .filter(one -> one.event().service() == Service.NO_QUORUM)
+                .findFirst()
+                .orElseThrow();
+        var since = outage.event().since().orElseThrow();
+        assertThat(since).isAfterOrEqualTo(killed).isBefore(outage.at());
+        assertThat(brief()).contains("This began at about " + Utc.clock(since));
+        assertThat(Postmortem.of(new IncidentSummary(incident, List.of())).timeline())
+                .filteredOn(row -> row.text().contains("has no quorum"))
+                .extracting(TimelineRow::at)
+                .containsExactly(since);
+    }
+
+    @Test
+    void an_outage_never_begins_before_the_state_that_it_ends() {
+        var lost = new IncidentEvent.Assessed(Service.NO_QUORUM, new Quorum(0, 0), List.of(), Optional.of(AT));
+        var incident = OPENED.with(AT, lost).with(AT.plusSeconds(10), found()).with(AT.plusSeconds(30), lost);
+        var summary = new IncidentSummary(incident, List.of());
+
+        assertThat(summary.recap().impact().getFirst()).endsWith("This began at about 02:00:10 UTC.");
+        assertThat(Postmortem.of(summary).timeline().getLast().at()).isEqualTo(AT.plusSeconds(10));
+    }
+
+    @Test
+    void every_time_has_its_date_if_an_incident_crosses_midnight() {
+        var cause = new IncidentFault("data-gone", "node2", IncidentFault.Role.CAUSE, "node2 has no data.");
+        var next = Instant.parse("2026-11-23T00:01:00Z");
+        var incident = OPENED.with(AT, new IncidentEvent.Assessed(Service.NO_QUORUM, new Quorum(0, 0), List.of(cause)))
+                .with(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
+                .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""));
+        var summary = new IncidentSummary(incident.with(next, new IncidentEvent.Closed(next, "")), List.of());
+
+        assertThat(incident.formatTime(AT)).isEqualTo("02:00:00 UTC");
+        assertThat(incident.formatTime(next)).isEqualTo("2026-11-23 00:01:00 UTC");
+        assertThat(List.of(
+                                summary.recapLines(),
+                                summary.facts(),
+                                Postmortem.of(summary).sections())
+                        .toString())
+                .contains("from 2026-11-22 02:00:00 UTC to 2026-11-23 00:01:00 UTC")
+                .doesNotContainPattern("(?<!2026-11-2\\d )\\d\\d:\\d\\d:\\d\\d");
+    }
+
+    @Test
+    void a_failed_plan_is_not_taken_for_the_repair() throws InterruptedException {
+        bot.cluster().wipeMemberData(2);
+        bot.seconds(30);
+        bot.runs("replace member 10.0.1.2");
+        bot.seconds(30);
+        assertThat(brief()).contains(" is over.").doesNotContain("No plan was completed");
+
+        var entries = new ArrayList<>(bot.journal.entries(bot.journal.runs().getFirst()));
+        var end = entries.removeLast();
+        entries.add(new RunEntry(end.run(), end.sequence(), end.at(), new RunEvent.Closed(RunState.FAILED, "")));
+        var runs = List.of(RunRecap.of(entries));
+
+        assertThat(new IncidentSummary(OPENED, runs).recap().repairs()).hasSize(1);
+        assertThat(new IncidentSummary(OPENED.with(AT, new IncidentEvent.Closed(AT, "")), runs).recapLines())
+                .anyMatch(line -> line.startsWith(
+                        "Repair: No plan was completed, and the record does not say what ended the fault. alice"));
     }
 
     @Test

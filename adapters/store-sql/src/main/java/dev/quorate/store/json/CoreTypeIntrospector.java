@@ -20,6 +20,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.PodAction;
@@ -66,6 +67,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
             new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
             new FieldDefault("checks", Optional.empty(), part -> isComponent(part, RunEvent.Verified.class, 6)),
+            new FieldDefault("since", Optional.empty(), part -> isComponent(part, IncidentEvent.Assessed.class, 3)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
             new FieldDefault(
                     "hosts to keep stopped",
@@ -150,6 +152,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                         || part.getName().equals("keepStopped")
                         || part.getName().equals("planProof")
                         || part.getName().equals("checks")
+                        || isAssessmentStart(part)
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
     }
@@ -164,6 +167,12 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         return part instanceof AnnotatedMember member
                 && member.getDeclaringClass() == PodAction.StartInPod.class
                 && part.getName().equals("command");
+    }
+
+    private static boolean isAssessmentStart(Annotated part) {
+        return part instanceof AnnotatedMember member
+                && member.getDeclaringClass() == IncidentEvent.Assessed.class
+                && part.getName().equals("since");
     }
 
     private static boolean isPlaceList(Annotated part) {
