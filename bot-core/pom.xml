@@ -65,6 +65,7 @@
                 <include>dev/quorate/core/delivery/**/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
+                <include>dev/quorate/core/layout/KeptCards*.class</include>
                 <include>dev/quorate/core/rehearsal/*.class</include>
               </includes>
               <excludes>

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.KeptCards;
 import dev.quorate.core.layout.PlanExplanation;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
@@ -77,6 +78,17 @@ class CardsTest {
 
         assertThat(PlanText.card(unexplained)).contains(note);
         assertThat(PlanText.card(explained)).doesNotContain(note);
+    }
+
+    @Test
+    void the_card_of_a_long_recovery_keeps_its_facts() throws InterruptedException {
+        try (var bot = new TestBot(FIVE)) {
+            List.of(2, 3, 4, 5).forEach(bot.cluster::wipeMemberData);
+            var plan = bot.card("alice", "recover cluster from 10.0.1.1").plan();
+
+            assertThat(plan.steps()).hasSizeGreaterThanOrEqualTo(49);
+            KeptCards.assertKeepsItsFacts(plan);
+        }
     }
 
     private void ofMembership() throws InterruptedException {
@@ -207,6 +219,7 @@ class CardsTest {
 
     private void add(String name, Plan plan, String card) {
         PlanText.assertRiskIsInItsPlace(plan);
+        KeptCards.assertKeepsItsFacts(plan);
         runbooks.add(plan.ask().runbook());
         cards.add("=== " + name + "\n" + card);
         var explanation = new PlanExplanation(plan, Scene.of(3).state(), false);

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /// - `quotes`: the sentences that the row shows in full, each with the position up to which the row must stay uncut
 public record CardRow(String label, List<Line> parts, boolean isWarning, Map<String, Integer> quotes) {
     /// What a shortened line ends with takes at most this many characters.
-    private static final int CUT_MARK_LENGTH = 6;
+    static final int CUT_MARK_LENGTH = 6;
 
     public CardRow {
         parts = List.copyOf(parts);
@@ -45,7 +45,7 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Str
                 .mapToObj(at -> {
                     var row = rows.get(at);
                     var continues = at > 0 && rows.get(at - 1).label.equals(row.label);
-                    return continues ? new CardRow("", row.parts, row.isWarning, row.quotes) : row;
+                    return continues ? row.withLabel("") : row;
                 })
                 .toList();
     }
@@ -64,6 +64,10 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Str
         return parts.stream()
                 .reduce((left, right) -> left.and(between).and(right))
                 .orElseThrow();
+    }
+
+    CardRow withLabel(String other) {
+        return new CardRow(other, parts, isWarning, quotes);
     }
 
     CardRow withPodNames(PodNames names) {

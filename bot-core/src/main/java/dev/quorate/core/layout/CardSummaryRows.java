@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +25,10 @@ record CardSummaryRows(Card card) {
     private static final String DATA_LOSS_LABEL = "Data loss";
 
     private static final String RISK_LABEL = "Risk";
+    private static final String NOW_LABEL = "Now";
+    private static final String AFTER_LABEL = "After";
+    private static final Map<String, String> LATER_LABELS = Map.of(NOW_LABEL, "Before", AFTER_LABEL, "Planned");
+    private static final String FRAGILE = "One more failure stops the cluster.";
     private static final Set<Remark.Kind> KINDS_OF_LOSS =
             Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS, Remark.Kind.FROM_BACKUP);
     private static final Set<Remark.Kind> NEVER_IN_NOTES = Set.of(
@@ -41,13 +46,55 @@ record CardSummaryRows(Card card) {
     /// Leaves room for the expiry in the status line, however many groups may approve.
     private static final int LONGEST_NEEDS = 120;
 
+    /// Returns all rows for a reader who gets each state as a new text, and so needs no plan repeated.
     List<CardRow> rows() {
-        var rows = switch (card.state()) {
-            case WAITING -> rowsWhileWaiting();
-            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> rowsWhileRunning();
-            case DONE, FAILED, DENIED, EXPIRED, VOID -> rowsWhenOver();
+        return switch (card.state()) {
+            case WAITING ->
+                Stream.of(proposalRows(), voteRows(), presentRows())
+                        .flatMap(List::stream)
+                        .toList();
+            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> withPodNames(rowsWhileRunning());
+            case DONE, FAILED, DENIED, EXPIRED, VOID -> withPodNames(rowsWhenOver());
         };
+    }
+
+    /// Returns what holds only at this moment, for a card that also shows the [#proposalRows].
+    List<CardRow> presentRows() {
+        var rows = new ArrayList<CardRow>();
+        if (card.state() != RunState.WAITING) {
+            if (hasLostData()) {
+                lostDataRow().ifPresent(rows::add);
+            }
+            membersRow()
+                    .map(row -> isFragile()
+                            ? new CardRow(row.label(), row.parts().getFirst().and(". " + FRAGILE))
+                            : row)
+                    .ifPresent(rows::add);
+            rows.addAll(progressRows());
+        }
+        nextStepRow().ifPresent(rows::add);
         return withPodNames(rows);
+    }
+
+    /// Tells the plan from the present. A waiting card has only the plan.
+    Optional<Line> planHeading() {
+        if (card.state() == RunState.WAITING) {
+            return Optional.empty();
+        }
+        var isDropped = !hasRun() && !card.last().startsWith(Card.OLDER_RECORD_PREFIX);
+        return Optional.of(
+                Line.bold(isDropped ? "The proposed plan, not carried out:" : "The plan as shown for approval:"));
+    }
+
+    /// Returns one of the [#proposalRows] with a label that cannot be mistaken for the present.
+    CardRow relabel(CardRow row) {
+        return card.state() == RunState.WAITING
+                ? row
+                : row.withLabel(LATER_LABELS.getOrDefault(row.label(), row.label()));
+    }
+
+    private boolean hasRun() {
+        return card.state().isUnderWay() || card.state() == RunState.DONE || card.state() == RunState.FAILED;
     }
 
     private List<CardRow> withPodNames(List<CardRow> rows) {
@@ -100,7 +147,8 @@ record CardSummaryRows(Card card) {
         return plan().typedRemarks().ofKind(kind).findFirst();
     }
 
-    private List<CardRow> rowsWhileWaiting() {
+    /// Returns what a waiting card shows for approval. No vote changes it.
+    List<CardRow> proposalRows() {
         var rows = new ArrayList<CardRow>();
         plan().typedRemarks()
                 .wordsOfKind(Remark.Kind.DENIED)
@@ -113,8 +161,7 @@ record CardSummaryRows(Card card) {
         rows.addAll(remarkRows("Patroni", Remark.Kind.PATRONI));
         rows.addAll(remarkRows("Kubernetes", Remark.Kind.KUBERNETES));
         rows.addAll(remarkRows("Untested", Remark.Kind.UNTESTED));
-        rows.addAll(voteRows());
-        return rows;
+        return withPodNames(rows);
     }
 
     private List<CardRow> remarkRows(String label, Remark.Kind kind) {
@@ -184,9 +231,9 @@ record CardSummaryRows(Card card) {
         var rows = new ArrayList<>(riskRowsAround(summary));
         var now = HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
                 .orElseGet(() -> CardSymbols.drawMembers(plan().start()));
-        rows.add(new CardRow("Now", Line.of(now)));
+        rows.add(new CardRow(NOW_LABEL, Line.of(now)));
         if (!after.equals(now)) {
-            rows.add(new CardRow("After", Line.of(after)));
+            rows.add(new CardRow(AFTER_LABEL, Line.of(after)));
         }
         return rows;
     }
@@ -222,22 +269,9 @@ record CardSummaryRows(Card card) {
             lossRow(isPastPointOfNoReturn() ? "are" : "will be").ifPresent(rows::add);
         }
         membersRow().ifPresent(rows::add);
-        var isFragile =
-                card.now().quorum().filter(seen -> seen.failureTolerance() == 0).isPresent();
-        var risk = (isFragile ? "One more failure stops the cluster. " : "")
-                + new PlanRiskText(plan()).describeIrreversible();
+        var risk = (isFragile() ? FRAGILE + " " : "") + new PlanRiskText(plan()).describeIrreversible();
         rows.addAll(riskRowsAround(new CardRow(RISK_LABEL, Line.fromProse(risk))));
-        latestStatusRow().ifPresent(rows::add);
-        if (card.state() == RunState.PAUSED) {
-            rows.add(new CardRow(
-                    "Next", Line.of("Quorate is shutting down. The run continues when Quorate starts again.")));
-        }
-        if (!card.now().abort().isEmpty()) {
-            var onward = card.state() == RunState.STOPPED
-                    ? "`resume` continues with the next step. "
-                    : "`retry` checks the step again, and repeats it if needed. ";
-            rows.add(new CardRow("Choose", Line.fromProse(onward + card.now().abort())));
-        }
+        rows.addAll(progressRows());
         rows.add(reasonRow(Optional.empty()));
         rows.addAll(voteRows());
         return rows;
@@ -245,25 +279,59 @@ record CardSummaryRows(Card card) {
 
     private List<CardRow> rowsWhenOver() {
         var rows = new ArrayList<CardRow>();
-        if (card.state() == RunState.DONE || isPastPointOfNoReturn()) {
+        if (hasLostData()) {
             lossRow("are").ifPresent(rows::add);
         }
-        if (card.state() == RunState.DONE || card.state() == RunState.FAILED) {
-            membersRow().ifPresent(rows::add);
-        }
+        membersRow().ifPresent(rows::add);
+        rows.addAll(progressRows());
+        rows.add(reasonRow(Optional.empty()));
+        rows.addAll(voteRows());
+        nextStepRow().ifPresent(rows::add);
+        return rows;
+    }
+
+    private List<CardRow> progressRows() {
+        var rows = new ArrayList<CardRow>();
         // The title or a vote already says how the others ended.
         if (card.state() != RunState.DONE
                 && card.state() != RunState.EXPIRED
                 && Vote.findDenial(card.votes()).isEmpty()) {
             latestStatusRow().ifPresent(rows::add);
         }
-        rows.add(reasonRow(Optional.empty()));
-        rows.addAll(voteRows());
-        if (card.state() == RunState.EXPIRED || card.state() == RunState.VOID) {
-            var again = "For a new plan, say `ask again " + plan().digest().brief() + "`.";
-            rows.add(new CardRow("Next", Line.fromProse(again)));
+        if (card.state() == RunState.PAUSED) {
+            rows.add(new CardRow(
+                    "Next", Line.of("Quorate is shutting down. The run continues when Quorate starts again.")));
+        }
+        if (card.state().isUnderWay() && !card.now().abort().isEmpty()) {
+            var onward = card.state() == RunState.STOPPED
+                    ? "`resume` continues with the next step. "
+                    : "`retry` checks the step again, and repeats it if needed. ";
+            rows.add(new CardRow("Choose", Line.fromProse(onward + card.now().abort())));
         }
         return rows;
+    }
+
+    /// A missing reason is mentioned only while somebody has to give one.
+    private Optional<CardRow> nextStepRow() {
+        if (card.state() == RunState.WAITING && CardButtons.needsReason(card)) {
+            return Optional.of(new CardRow("Next", Line.of("To approve it, you must give a reason.")));
+        }
+        var again = "For a new plan, say `ask again " + plan().digest().brief() + "`.";
+        return card.state() == RunState.EXPIRED || card.state() == RunState.VOID
+                ? Optional.of(new CardRow("Next", Line.fromProse(again)))
+                : Optional.empty();
+    }
+
+    private boolean isFragile() {
+        return card.state().isUnderWay()
+                && card.now()
+                        .quorum()
+                        .filter(seen -> seen.failureTolerance() == 0)
+                        .isPresent();
+    }
+
+    private boolean hasLostData() {
+        return card.state() == RunState.DONE || isPastPointOfNoReturn();
     }
 
     /// From here on an abort does not bring back what the plan gives up.
@@ -279,19 +347,26 @@ record CardSummaryRows(Card card) {
                 .map(loss -> CardRow.of(DATA_LOSS_LABEL, Line.of(loss), loss));
     }
 
-    /// A missing reason is mentioned only while somebody has to give one.
+    /// Ends with the last sentence that differs from the plan's announcement, because the card has the rest there.
+    private Optional<CardRow> lostDataRow() {
+        var risk = new PlanRiskText(plan());
+        var announced = risk.losesDataBySteps() ? risk.describeLoss("will be").orElse("") : "";
+        return risk.describeLoss("are")
+                .map(loss -> Sentences.split(loss).toList().reversed().stream()
+                        .dropWhile(announced::contains)
+                        .toList())
+                .map(sentences -> new CardRow("Data lost", Line.of(String.join(" ", sentences.reversed()))));
+    }
+
     private CardRow reasonRow(Optional<Remark> cause) {
         var asker = card.request().asker();
         var advised = findRemark(Remark.Kind.ADVISED);
         var lead = cause.or(() -> advised).map(Remark::words).orElse("");
-        var isWanted = card.state() == RunState.WAITING && CardButtons.needsReason(card);
         var reason = plan().ask().reason();
-        if (lead.isEmpty() && reason.isEmpty() && !isWanted) {
+        if (lead.isEmpty() && reason.isEmpty()) {
             return new CardRow("Asked by", Line.of(asker));
         }
-        var withoutReason = advised.isPresent()
-                ? " asked for a repair that I suggest."
-                : " asked for this plan." + (isWanted ? " To approve it, you must give a reason." : "");
+        var withoutReason = advised.isPresent() ? " asked for a repair that I suggest." : " asked for this plan.";
         var text = Line.fromProse(lead.isEmpty() ? "" : Sentences.withFullStop(lead) + " ")
                 .and(asker + reason.map(why -> ": \"" + why + "\"").orElse(withoutReason));
         return CardRow.of("Why", text, lead);
@@ -300,6 +375,9 @@ record CardSummaryRows(Card card) {
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'
     /// order.
     private Optional<CardRow> membersRow() {
+        if (!hasRun()) {
+            return Optional.empty();
+        }
         var expected = plan().membersAfter(card.verified());
         return card.now()
                 .quorum()
@@ -307,7 +385,7 @@ record CardSummaryRows(Card card) {
                         .orElseGet(() -> !card.mark().isUndo() && seen.equals(expected.quorum())
                                 ? CardSymbols.drawMembers(expected)
                                 : CardSymbols.drawMembers(seen)))
-                .map(words -> new CardRow(card.state().isOver() ? "At the end" : "Now", Line.of(words)));
+                .map(words -> new CardRow(card.state().isOver() ? "At the end" : NOW_LABEL, Line.of(words)));
     }
 
     private Optional<CardRow> latestStatusRow() {
@@ -322,7 +400,7 @@ record CardSummaryRows(Card card) {
         return card.last().replace(card.now().abort(), "").strip();
     }
 
-    private List<CardRow> voteRows() {
+    List<CardRow> voteRows() {
         var rows = new ArrayList<>(card.votes().stream()
                 .limit(MAX_VOTES)
                 .map(CardSummaryRows::voteRow)
@@ -330,7 +408,7 @@ record CardSummaryRows(Card card) {
         if (card.votes().size() > MAX_VOTES) {
             rows.add(new CardRow("Votes", Line.of((card.votes().size() - MAX_VOTES) + " more are in the thread.")));
         }
-        return rows;
+        return withPodNames(rows);
     }
 
     private static CardRow voteRow(Vote vote) {

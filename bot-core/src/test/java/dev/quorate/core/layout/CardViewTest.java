@@ -180,6 +180,58 @@ final class CardViewTest {
     }
 
     @Test
+    void no_edit_takes_a_fact_away_however_close_the_plan_is_to_the_limit() {
+        for (var plan : List.of(Scenes.replace(""), Scenes.disaster())) {
+            var whole = CardView.of(KeptCards.listStates(plan).getFirst(), SMALL);
+            var needed = Line.countCharacters(whole.summaryLines()) + Line.countCharacters(whole.detailLines());
+            for (var slack : List.of(-300, -1, 0, 1, 30, 70, 130, 250, 500)) {
+                // The note takes the place of a longer plan, so that no fact is shortened.
+                var filler = "x".repeat(SMALL.all() - needed - slack - "Note: \n".length());
+                var padded = plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.NOTE, filler)));
+                KeptCards.assertKeepsItsFacts(padded, SMALL);
+                assertThat(slack < 0
+                                || CardView.of(KeptCards.listStates(padded).getFirst(), SMALL)
+                                        .showsAll())
+                        .isTrue();
+            }
+        }
+        List.of(20, 35, 50, 120).forEach(steps -> KeptCards.assertKeepsItsFacts(Scenes.ofMany(steps)));
+    }
+
+    @Test
+    void a_card_without_room_for_marks_has_the_outcomes_in_one_row() {
+        var card = Scenes.running(Scenes.replace(), RunState.FAILED, Mark.forward(8), 7, "");
+        var longMarks = new CardView.SizeLimits(
+                3_000, 3_000, line -> line.length() + (line.toPlainText().contains("(not run)") ? 3_000 : 0));
+
+        assertThat(CardView.of(card, longMarks).toPlainText()).contains("1-7 done; 8 failed; 9-14 not run");
+    }
+
+    @Test
+    void a_denied_recovery_does_not_read_as_if_data_will_be_lost() {
+        var plan = Scenes.disaster();
+        var votes = List.of(Scenes.no(plan, "carol", "wait"));
+        var view = CardView.of(Scenes.card(plan, Scenes.TWO, RunState.DENIED, Mark.forward(1), 0, votes, ""), SMALL);
+
+        assertThat(view.toPlainText())
+                .containsSubsequence("Nothing was changed.", "not carried out:", "will be lost", "Before", "Planned")
+                .doesNotContain("Now", "Data lost");
+        assertThat(view.details())
+                .filteredOn(row -> row.label().endsWith("(not run)"))
+                .hasSameSizeAs(PlanPhase.of(plan));
+    }
+
+    @Test
+    void a_finished_recovery_says_on_top_what_is_lost_and_repeats_no_sentence() {
+        var steps = Scenes.disaster().steps().size();
+        var card = Scenes.running(Scenes.disaster(), RunState.DONE, Mark.forward(steps), steps, "");
+
+        assertThat(CardView.of(card, SMALL).toPlainText())
+                .containsSubsequence("10.0.1.1 are lost.", "Approved", "shown for approval:", "10.0.1.1 will be lost.")
+                .containsOnlyOnce("That includes acknowledged writes.");
+    }
+
+    @Test
     void a_withdrawn_plan_is_not_called_denied() {
         var card = Scenes.card(
                 Scenes.replace(),

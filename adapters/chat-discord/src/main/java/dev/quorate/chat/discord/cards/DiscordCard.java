@@ -52,9 +52,13 @@ public final class DiscordCard {
     }
 
     private static CardView layOut(Card card) {
+        return CardView.of(card, sizeLimits());
+    }
+
+    static CardView.SizeLimits sizeLimits() {
         var room = DiscordLimits.CARD_CHARS - DiscordLimits.TITLE_CHARS - DiscordLimits.SMALL_PRINT_CHARS;
         ToIntFunction<Line> length = line -> DiscordMarkdown.of(line).length();
-        return CardView.of(card, new CardView.SizeLimits(room, room, length));
+        return new CardView.SizeLimits(room, room, length);
     }
 
     /// The color accompanies the words of the state. `acceptsTypedReply`: whether the card may be answered with a

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.KeptCards;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.notice.Card;
@@ -125,6 +126,15 @@ final class DiscordCardTest {
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
             assertThat(shown).contains(plan.digest().brief());
+        }
+    }
+
+    @Test
+    void no_edit_takes_a_fact_away_or_breaks_a_limit() {
+        for (var steps = 10; steps <= 50; steps += Sample.size(8, 1)) {
+            var plan = Scenes.ofMany(steps);
+            KeptCards.assertKeepsItsFacts(plan, DiscordCard.sizeLimits());
+            KeptCards.listStates(plan).forEach(card -> Measure.isWithinLimits(DiscordCard.of(card, Optional.empty())));
         }
     }
 
