@@ -1,7 +1,6 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.channel.UnstoredIncidentSender;
 import dev.quorate.core.delivery.chat.ChatClient;
@@ -66,7 +65,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 clock,
                 dialect,
                 ChatLimits.SharedLimiters.of(dialect.limits()),
-                NetworkDeadline.of(ChannelSender.MAX_SUMMARY_WAIT));
+                upload -> startThread(dialect.chat() + "-upload", upload));
         dispatcher = new OutboxDispatcher<>(context, sender -> startSender(sender::sendNext));
     }
 
@@ -113,6 +112,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     private void startThread(String name, Runnable work) {
         synchronized (threads) {
             if (!closed) {
+                threads.removeIf(thread -> !thread.isAlive());
                 threads.add(Thread.ofVirtual().name(name).start(work));
             }
         }

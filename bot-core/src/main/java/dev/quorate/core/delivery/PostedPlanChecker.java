@@ -5,6 +5,7 @@ import dev.quorate.core.approval.PlanProof.Basis;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.channel.ChannelMetadata;
 import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.channel.Edit;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.delivery.channel.PlanVisibility;
 import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
@@ -166,7 +167,10 @@ final class PostedPlanChecker<M> {
     private Result<Boolean> editCard(RunId run, CardLocation card) {
         ChatLookup.awaitTurn(clock, context.limits().updates(), TURN_TIMEOUT);
         var progress = loadProgress(run);
-        var edited = api.update(card.channel(), card.id(), context.rendering().renderCard(toCard(progress)));
+        var edited = new Edit.CardState<M>(toCard(progress))
+                .render(context.rendering())
+                .map(message -> api.update(card.channel(), card.id(), message))
+                .orElseGet(() -> new Result.Unreached<>("the card cannot be laid out"));
         if (loadProgress(run).sequence() != progress.sequence()) {
             // This edit may have overwritten a newer one of the sender.
             queueCard(run);

@@ -157,6 +157,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);
         var incidents = new IncidentRecorder(store.incidents(), recorder::openRuns, clock);
+        incidents.onPlanAdded(notifier::nameIncident);
         recorder.onProposed(run -> {
             incidents.addPlan(run);
             incidents.flush();
@@ -166,6 +167,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 remembering,
                 name -> snapshots.scheduleState(name),
                 name -> OpenRuns.listFor(name, recorder),
+                recorder::entries,
                 name -> rooms.findQueue(name).orElseThrow().expectedDisruption(),
                 planning::plannerWithoutReads,
                 notifier::tellIncident,

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Watch;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +98,17 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         var opened = taken.getFirst().opened();
         var cluster =
                 Optional.of(opened.cluster()).filter(name -> !name.isEmpty()).map(ClusterName::new);
-        var ownRooms = cluster.flatMap(rooms::findQueue)
-                .map(queue -> queue.inventory().rooms())
-                .orElse(List.of());
-        notifier.answerInAllRooms(incoming, ownRooms, text);
+        // The chats learn it from the watch, in the incident's thread.
+        var terminals = cluster.flatMap(rooms::findQueue).stream()
+                .flatMap(queue -> queue.inventory().rooms().stream())
+                .filter(room -> notifier.isLive(new Place(room, "")))
+                .toList();
+        if (incoming.isInteraction()) {
+            notifier.answerAsker(incoming, text);
+            terminals.forEach(room -> notifier.tell(new Place(room, ""), new Notice.Answered(text)));
+        } else {
+            notifier.answerInAllRooms(incoming, terminals, text);
+        }
         cluster.ifPresent(watch::pollSoon);
     }
 

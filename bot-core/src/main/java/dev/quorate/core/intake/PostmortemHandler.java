@@ -11,7 +11,6 @@ import dev.quorate.core.postmortem.PostmortemMarkdown;
 import dev.quorate.core.recording.Notifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Answers `postmortem`, from the audit record alone.
@@ -50,13 +49,12 @@ public record PostmortemHandler(RoomDirectory rooms, IncidentLookup incidents, N
         notifier.tell(incoming.place(), new Notice.Reported(Report.of(rows).offering(List.of(command))));
     }
 
-    /// The document quotes no logs, so the whole room may read it.
     private void post(IncomingMessage incoming, Episode episode) {
         var place = incoming.place();
         var document = Postmortem.of(episode);
-        var markdown = String.join("\n", PostmortemMarkdown.toLines(document, List.of(), UnaryOperator.identity()));
+        var file = PostmortemMarkdown.toAttachment(document);
         if (notifier.isLive(place)) {
-            notifier.answerInRoom(incoming, markdown);
+            notifier.answerInRoom(incoming, file.text());
             return;
         }
         var report = Report.of(List.of(
@@ -64,7 +62,6 @@ public record PostmortemHandler(RoomDirectory rooms, IncidentLookup incidents, N
                 Report.Row.text(episode.recapLines().getFirst()),
                 Report.Row.text("The document is attached. For HTML with the journals, run this on my machine:"),
                 Report.Row.command("quorate record export " + episode.shortId() + " --format html")));
-        var file = new Report.Attachment(document.fileName() + ".md", "Post-mortem " + episode.shortId(), markdown);
         notifier.tell(place, new Notice.Reported(report.attaching(file)));
         document.pictured()
                 .forEach(run ->

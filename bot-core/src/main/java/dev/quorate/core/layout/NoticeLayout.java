@@ -66,7 +66,7 @@ public final class NoticeLayout {
             case Notice.Incident incident ->
                 ReportLayout.inOneMessage(incident.report(), limits).withMentions(incident.calls());
             case Notice.Reported reported -> ReportLayout.of(reported.report(), limits);
-            case Notice.QuorumShown _ -> layOutText("", notice.text(), limits);
+            case Notice.QuorumShown _, Notice.PlanAttached _ -> layOutText("", notice.text(), limits);
             case Notice.Answered(var text, _) -> layOutText("", text, limits);
             case Notice.Broken(_, var text) ->
                 layOutLines(List.of(Line.bold("Error: ").andWithBackticks(text)), limits);

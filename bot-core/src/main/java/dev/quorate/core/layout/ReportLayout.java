@@ -25,7 +25,7 @@ final class ReportLayout {
         return of(Report.of(rows.toList()).offering(refused.commands()), limits);
     }
 
-    /// For a message that is edited later, and so can have no file.
+    /// For a message of the watch, which must not depend on a file. The layout still has one if rows were cut.
     static MessageLayout inOneMessage(Report report, MessageSizeLimits limits) {
         var layout = of(report, limits);
         if (layout.file().isEmpty()) {
@@ -33,7 +33,7 @@ final class ReportLayout {
         }
         var lines = new ArrayList<>(layout.lines());
         lines.set(lines.size() - 1, Line.of("").andWithBackticks("Say `diagnose` for the rest."));
-        return new MessageLayout(lines, layout.columns(), false, Optional.empty()).withButtons(report.buttons());
+        return new MessageLayout(lines, layout.columns(), false, layout.file()).withButtons(report.buttons());
     }
 
     static MessageLayout of(Report report, MessageSizeLimits limits) {

@@ -344,7 +344,7 @@ public final class EventNotices {
     }
 
     /// Clamps the mark to the plan's steps: it can be past the last one, or before the first in a rollback.
-    private static Mark clampedStepMark(RunProgress now) {
+    static Mark clampedStepMark(RunProgress now) {
         return new Mark(
                 Math.clamp(now.mark().step(), 1, now.stepCount()), now.mark().way());
     }

@@ -96,8 +96,8 @@ public record MemberNames(Map<String, String> byHost) {
         if (notice instanceof Notice.Reported(var run, var report, var audience)) {
             return new Notice.Reported(run, addTo(report), audience);
         }
-        if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)) {
-            return new Notice.Incident(id, cluster, stage, addTo(report), calls);
+        if (notice instanceof Notice.Incident incident) {
+            return incident.withReport(addTo(incident.report()));
         }
         if (notice instanceof Notice.Offered(var text, var commands)) {
             return new Notice.Offered(forOneMessage().apply(text), commands);

@@ -157,12 +157,23 @@ public sealed interface Notice {
         }
     }
 
-    /// A message of the watch. A chat that can edit shows each `id` as one message, and calls people only when it
-    /// posts that.
+    /// Asks a chat to add the plan, with all its commands, as a file to the thread of a run that begins. Not sent to a
+    /// terminal.
+    record PlanAttached(Card card) implements Notice {
+        @Override
+        public String text() {
+            return PlanPlainText.of(card.plan());
+        }
+    }
+
+    /// A message of the watch. Its `id` changes only with a call or a new fault.
     ///
     /// - `cluster`: empty if it is about the bot
     /// - `calls`: the accounts to mention in this chat
-    record Incident(String id, String cluster, Stage stage, Report report, List<String> calls) implements Notice {
+    /// - `turn`: empty for a terminal, and in what 0.7.0 has left in the outbox
+    record Incident(
+            String id, String cluster, Stage stage, Report report, List<String> calls, Optional<IncidentTurn> turn)
+            implements Notice {
 
         public enum Stage {
             BEGUN,
@@ -176,6 +187,19 @@ public sealed interface Notice {
             calls = List.copyOf(calls);
         }
 
+        public Incident(String id, String cluster, Stage stage, Report report, List<String> calls) {
+            this(id, cluster, stage, report, calls, Optional.empty());
+        }
+
+        public Incident withReport(Report other) {
+            return new Incident(id, cluster, stage, other, calls, turn);
+        }
+
+        /// Names the thread that it belongs to.
+        public String alarm() {
+            return turn.map(IncidentTurn::alarm).orElse(id);
+        }
+
         @Override
         public String text() {
             return report.text();
@@ -184,7 +208,7 @@ public sealed interface Notice {
         /// Without any text of hosts or alerts, for a chat that refuses the whole.
         public Incident headlineOnly() {
             var rows = List.of(report.rows().getFirst(), Report.Row.text("Say `diagnose` for more."));
-            return new Incident(id, cluster, stage, Report.of(rows), calls);
+            return withReport(Report.of(rows));
         }
     }
 

@@ -19,7 +19,7 @@ public record PodNameShortener(PodNames names) {
         }
         return switch (notice) {
             case Notice.CardShown _, Notice.PlanPreviewed _, Notice.AlreadyAsked _, Notice.QuorumShown _ -> notice;
-            case Notice.HostLines _, Notice.HostSpill _ -> notice;
+            case Notice.PlanAttached _, Notice.HostLines _, Notice.HostSpill _ -> notice;
             case Notice.Refused(var refusal, var audience, var findings) ->
                 new Notice.Refused(shorten(refusal), audience, shorten(findings));
             case Notice.VoteCast(var run, var plan, var person, var counted, var text, var audience, var code) ->
@@ -32,8 +32,7 @@ public record PodNameShortener(PodNames names) {
                 new Notice.HealthSeen(run, healthy, names.shorten(text));
             case Notice.Reported(var run, var report, var audience) ->
                 new Notice.Reported(run, shorten(report), audience);
-            case Notice.Incident(var id, var cluster, var stage, var report, var calls) ->
-                new Notice.Incident(id, cluster, stage, shorten(report), calls);
+            case Notice.Incident incident -> incident.withReport(shorten(incident.report()));
             case Notice.Answered(var text, var audience) -> new Notice.Answered(names.shorten(text), audience);
             case Notice.Offered(var text, var commands) ->
                 new Notice.Offered(names.shorten(text), shortenCommands(commands));

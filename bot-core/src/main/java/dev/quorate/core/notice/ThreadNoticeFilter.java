@@ -2,9 +2,12 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -48,7 +51,7 @@ public final class ThreadNoticeFilter {
                         ? lines
                         : List.<Notice>of();
             case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
-            case RunEvent.Permitted _ -> EventNotices.runNotice(now, describeStart(now));
+            case RunEvent.Permitted _ -> startNotices(now, notices);
             case RunEvent.Verified verified -> verifiedNotices(verified, before, now, beforeHealth);
             case RunEvent.Closed _ -> EventNotices.runNotice(now, summarizeRun(now));
             case RunEvent.VoteLapsed _,
@@ -69,6 +72,32 @@ public final class ThreadNoticeFilter {
         };
         return Stream.concat(kept.stream(), notices.stream().filter(Notice.CardShown.class::isInstance))
                 .toList();
+    }
+
+    private static List<Notice> startNotices(RunProgress now, List<Notice> notices) {
+        var start = new ArrayList<>(EventNotices.runNotice(now, describeStart(now)));
+        for (var notice : notices) {
+            if (notice instanceof Notice.CardShown(var card)) {
+                start.add(new Notice.PlanAttached(card));
+            }
+        }
+        return start;
+    }
+
+    /// Returns what the channel itself is told of an event. A run that stands still keeps its cluster locked, and only
+    /// those who follow its thread would learn of that.
+    public static List<Notice> selectForChannel(RunEvent event, RunProgress now) {
+        if (!(event instanceof RunEvent.NeedsPerson || event instanceof RunEvent.Stopped)) {
+            return List.of();
+        }
+        var how = event instanceof RunEvent.Stopped ? " was stopped before " : " has halted at ";
+        var headline = Utc.clock(now.updated()) + " Plan " + now.digest().brief() + how
+                + (now.mark().isUndo() ? "the " : "") + EventNotices.clampedStepMark(now) + " of " + now.stepCount()
+                + ": " + now.plan().title() + ".";
+        var rows = List.of(
+                Report.Row.headline(headline),
+                Report.Row.text("Its thread says why, and its card shows how it stands and what you can do."));
+        return List.of(new Notice.Reported(Report.of(rows)));
     }
 
     /// Returns all that is `notices`, each line of the run with what a thread shows in its place. The health gets a

@@ -1,6 +1,7 @@
 package dev.quorate.core.postmortem;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.picture.QuorumTable;
@@ -25,6 +26,13 @@ public final class PostmortemMarkdown {
         markdown.addDocument(document);
         appendices.forEach(markdown::addAppendix);
         return List.copyOf(markdown.lines);
+    }
+
+    /// Returns the document as a file for a chat. It quotes no logs, so the whole room may read it.
+    public static Report.Attachment toAttachment(Postmortem document) {
+        var markdown = String.join("\n", toLines(document, List.of(), UnaryOperator.identity()));
+        return new Report.Attachment(
+                document.fileName() + ".md", "Post-mortem " + document.episode().shortId(), markdown);
     }
 
     private void addDocument(Postmortem document) {

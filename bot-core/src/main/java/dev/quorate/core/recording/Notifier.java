@@ -2,6 +2,8 @@ package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Incident;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNameShortener;
@@ -39,7 +41,7 @@ public final class Notifier {
     private final Map<String, ChatPort> chats = new ConcurrentHashMap<>();
     private final List<Supplier<Optional<String>>> warnings = new CopyOnWriteArrayList<>();
 
-    /// The watch's messages that went past the outbox. Their edits must take the same way, to stay in order.
+    /// The watch's threads that went past the outbox. Their later turns must take the same way, to stay in order.
     private final Set<String> sentWithoutOutbox = ConcurrentHashMap.newKeySet();
 
     private final Outbox outbox;
@@ -215,7 +217,7 @@ public final class Notifier {
 
     /// Sends a message of the watch, even if the store cannot be written.
     public void tellIncident(Place place, Notice.Incident incident) {
-        var message = place.room() + " " + incident.id();
+        var message = place.room() + " " + incident.alarm();
         if (!sentWithoutOutbox.contains(message)) {
             try {
                 tell(place, incident);
@@ -227,6 +229,22 @@ public final class Notifier {
         }
         if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
             queued.tellUnstored(place, (Notice.Incident) memberNames().addTo(shortener.shorten(incident)));
+        }
+    }
+
+    /// Says in the threads of a run which incident it belongs to. What is over at once has no thread.
+    public void nameIncident(RunProgress run, Incident incident) {
+        var text = "Plan " + run.digest().brief() + " belongs to incident "
+                + incident.id().shortId() + ", which began at "
+                + Utc.day(incident.opened().since()) + ".";
+        var notice =
+                new Notice.Reported(run.run().value(), Report.of(List.of(Report.Row.text(text))), Notice.Audience.ROOM);
+        try {
+            run.places().stream()
+                    .filter(place -> !run.state().isOver() && !isLive(place))
+                    .forEach(place -> tell(place, notice));
+        } catch (AuditRecord.StoreException e) {
+            LOG.error("not told: {}", text, e);
         }
     }
 

@@ -101,8 +101,8 @@ public final class RunRecorder {
         var run = new RunId(RUN_ID_TIME_FORMAT.format(request.posted()) + "-"
                 + request.plan().digest().brief());
         var proposal = audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place, List.of()));
-        audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
-        onProposed.accept(RunProgress.of(List.of(proposal)));
+        var end = audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
+        onProposed.accept(RunProgress.of(List.of(proposal, end)));
     }
 
     public synchronized RunProgress append(RunId run, RunEvent event) {
@@ -154,6 +154,10 @@ public final class RunRecorder {
                         ? notified
                         : ThreadNoticeFilter.select(entry.event(), before, after, place.chat(), notices);
                 outgoing.addAll(notifier.outboxEntries(List.of(place), lines));
+                if (!notifier.isLive(place)) {
+                    var inChannel = ThreadNoticeFilter.selectForChannel(entry.event(), after);
+                    outgoing.addAll(notifier.outboxEntries(List.of(new Place(place.room(), "")), inChannel));
+                }
             }
             outgoing.addAll(checkpoints.outboxEntries(attested));
             return outgoing;

@@ -101,7 +101,9 @@ final class FaultDiagnoser {
             calledDuring = isElsewhere ? run.map(OpenRun::plan) : plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
             var report = reportRepair(poll, subject.posted());
-            return Optional.of(FaultExplanation.of(subject.fault(), report).withNextStep(report.rows()));
+            return Optional.of(FaultExplanation.of(subject.fault(), report)
+                    .withNextStep(report.rows())
+                    .as(Completeness.LEFT_TO_PLAN));
         }
         var wait = pollInterval.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the observation of the hosts finds out.

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Turns the faults of one cluster, or of the bot's network, into notices: one when a fault has lasted, edits while
-/// it changes, and a last edit when it is over. Only a new notice calls people, and `isNewFault` is the rule for
+/// Turns the faults of one cluster, or of the bot's network, into notices: one when a fault has lasted, new versions
+/// while it changes, and a last one when it is over. Only a new notice calls people, and `isNewFault` is the rule for
 /// that. A call that nobody takes is repeated. Used by one thread.
 final class FaultEscalator {
 
@@ -52,7 +52,11 @@ final class FaultEscalator {
             Predicate<IncidentTopic> judged,
             Predicate<IncidentTopic> muted,
             Duration elapsed,
-            Instant at) {}
+            Instant at) {
+        boolean mayHave(IncidentTopic topic) {
+            return faults.containsKey(topic) || !judged.test(topic);
+        }
+    }
 
     /// The state of a topic that is kept only in memory.
     private static final class TopicState {
@@ -192,7 +196,7 @@ final class FaultEscalator {
                 && lasting.containsAll(grave)) {
             notifier.remindIfDue(topic, fault.urgency());
         }
-        notifier.showOwner(topic);
+        notifier.showResponses(topic);
     }
 
     /// Edits the notice, unless the hosts show a loss of data that is news.
@@ -258,16 +262,15 @@ final class FaultEscalator {
             // After a start, the bot's network can be judged only once many clusters were polled.
             var wait = topic.equals(IncidentTopic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (round.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
-                notifier.postEnd(
-                        posted.get().endedAt(first.at()),
-                        explainer.describeState(topic),
-                        other -> round.faults().containsKey(other)
-                                || !round.judged().test(other));
+                notifier.postEnd(posted.get().endedAt(first.at()), explainer.describeState(topic), round::mayHave);
             } else if (topic.equals(IncidentTopic.MEMBERS)) {
                 notifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
             }
-        } else if (round.at().isAfter(posted.get().ended().orElseThrow().plus(RECURRENCE_WINDOW))) {
-            notifier.forget(topic);
+        } else {
+            notifier.showHeldEnd(posted.get(), () -> explainer.describeState(topic), round::mayHave);
+            if (round.at().isAfter(posted.get().ended().orElseThrow().plus(RECURRENCE_WINDOW))) {
+                notifier.forget(topic);
+            }
         }
     }
 }

@@ -34,7 +34,9 @@ record FaultExplanation(
         /// The search for the cause is still under way.
         PENDING,
         /// Something could not be read on the host of a member that is down, so a later search may find more.
-        READS_FAILED
+        READS_FAILED,
+        /// A plan is running, so the cause is not looked for.
+        LEFT_TO_PLAN
     }
 
     FaultExplanation as(Completeness other) {

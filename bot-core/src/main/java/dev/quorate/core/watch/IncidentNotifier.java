@@ -8,7 +8,6 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNames;
-import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -27,13 +26,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Posts and edits the notices about one cluster, and remembers them in the store. A notice's id is stored before it
-/// is sent, and a chat takes a known id for an edit. So no crash makes a second notice. A store that fails holds
-/// nothing back: a notice that the next bot repeats is the smaller harm.
+/// Keeps the notices about one cluster, and remembers them in the store. A terminal is told each version of a notice,
+/// and [IncidentLog] tells the chats. A notice's id is stored before it is sent, so no crash makes a second notice. A
+/// store that fails holds nothing back: a notice that the next bot repeats is the smaller harm.
 final class IncidentNotifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncidentNotifier.class);
@@ -45,11 +43,11 @@ final class IncidentNotifier {
 
     private final String storeKey;
     private final String cluster;
-    private final List<String> rooms;
-    private final Set<String> onCallGroups;
+    private final List<Place> terminals;
     private final WatchEnvironment environment;
     private final boolean hasStore;
     private final IncidentTracker incidents;
+    private final IncidentLog log;
     /// The words of each open notice, for an edit or a reminder that needs no new observation.
     private final Map<IncidentTopic, ShownFault> shown = new HashMap<>();
 
@@ -66,12 +64,19 @@ final class IncidentNotifier {
             Watch.SharedParts sharedParts) {
         this.storeKey = storeKey;
         this.cluster = cluster;
-        this.rooms = List.copyOf(rooms);
-        this.onCallGroups = Set.copyOf(onCallGroups);
         environment = sharedParts.around();
         hasStore = sharedParts.settings().hasStore();
-        var names = peopleOnCall().map(Person::name).sorted().toList();
-        incidents = new IncidentTracker(sharedParts.recorder(), storeKey, cluster, this.rooms, names, podNames);
+        var names = environment.people().all().stream()
+                .filter(person -> person.groups().stream().anyMatch(onCallGroups::contains))
+                .map(Person::name)
+                .sorted()
+                .toList();
+        incidents = new IncidentTracker(sharedParts.recorder(), storeKey, cluster, List.copyOf(rooms), names, podNames);
+        var places = rooms.stream().map(room -> new Place(room, "")).toList();
+        terminals =
+                places.stream().filter(place -> place.chat().equals("console")).toList();
+        var chats = places.stream().filter(place -> !terminals.contains(place)).toList();
+        log = new IncidentLog(incidents, chats, sharedParts);
     }
 
     /// The topics that have a notice, or an open incident.
@@ -114,9 +119,10 @@ final class IncidentNotifier {
         var older = findOpenNotice(topic);
         var marks = new HashSet<>(explanation.marks());
         older.ifPresent(old -> {
+            log.adoptEarlierMessage(old);
             marks.addAll(old.marks());
             marks.remove(PostedNotice.LOST_QUORUM);
-            postToRooms(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+            postToTerminals(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
         });
         var message = PostedNotice.of(topic, newId(topic), since, marks, IncidentText.summarize(report));
         save(message);
@@ -129,13 +135,14 @@ final class IncidentNotifier {
     }
 
     void edit(PostedNotice message, ActiveFault seen, FaultExplanation explanation) {
+        log.adoptEarlierMessage(message);
         var fault = message.isWithoutCall() ? seen.withoutUrgency() : seen;
         var found = seen.callDelay()
                 .filter(_ -> message.isWithoutCall() && seen.callsPeople())
                 .map(delay -> explanation.mapReport(report -> IncidentText.addCallDelay(report, delay)))
                 .orElse(explanation);
         shown.put(message.topic(), new ShownFault(fault, found));
-        postIfChanged(message, fault.callsPeople(), found.report(), incidents.recordNotice(message, fault, found));
+        postIfChanged(message, fault.callsPeople(), found, incidents.recordNotice(message, fault, found));
     }
 
     /// Calls again with a new notice, if nobody has said `ack` in time for a fault that is now this urgent.
@@ -148,29 +155,32 @@ final class IncidentNotifier {
             findOpenNotice(topic).ifPresent(old -> {
                 var message = old.withNewId(newId(topic));
                 incidents.recordReminder(message);
-                postToRooms(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+                postToTerminals(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
                 save(message);
-                postIfChanged(message, true, last.found().report(), incidents.findOpen(topic));
+                postIfChanged(message, true, last.found(), incidents.findOpen(topic));
             });
         }
     }
 
-    /// Edits the notice if somebody has said `ack` since it was written.
-    void showOwner(IncidentTopic topic) {
+    /// Tells what has happened without a change in the cluster: an `ack`, a request, or a state that has lasted.
+    void showResponses(IncidentTopic topic) {
         var last = shown.get(topic);
         if (last != null) {
             var calls = last.fault().callsPeople();
             findOpenNotice(topic)
-                    .ifPresent(open -> postIfChanged(open, calls, last.found().report(), incidents.findOpen(topic)));
+                    .ifPresent(open -> postIfChanged(open, calls, last.found(), incidents.findOpen(topic)));
         }
     }
 
-    private void postIfChanged(PostedNotice message, boolean calls, Report report, Optional<Incident> recorded) {
+    private void postIfChanged(
+            PostedNotice message, boolean calls, FaultExplanation found, Optional<Incident> recorded) {
+        log.tellOpen(message, found, calls);
+        var report = found.report();
         var incident = recorded.filter(_ -> hasStore);
         var gist = IncidentText.contentHash(message, report, incident);
         if (!gist.equals(message.shown())) {
             var stage = message.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
-            postToRooms(message, stage, IncidentText.reportOpen(message, report, incident), calls);
+            postToTerminals(message, stage, IncidentText.reportOpen(message, report, incident), calls);
             var posted =
                     message.withShownText(gist, IncidentText.findCause(report).orElse(message.what()));
             var hasLostQuorum = report.findings().stream().anyMatch(Findings::isLostQuorum);
@@ -181,15 +191,27 @@ final class IncidentNotifier {
 
     /// `lasts` is false for the topics that are about to end too.
     void postEnd(PostedNotice message, String state, Predicate<IncidentTopic> lasts) {
-        var isLast = postedNotices().values().stream()
-                .noneMatch(
-                        other -> other.isOpen() && !other.topic().equals(message.topic()) && lasts.test(other.topic()));
+        log.adoptEarlierMessage(message);
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
-        var report = IncidentText.reportEnded(message, state, isLast, incident.filter(_ -> hasStore));
-        postToRooms(message, Notice.Incident.Stage.OVER, report, false);
+        var report = IncidentText.reportEnded(message, state, isLast(message, lasts), incident.filter(_ -> hasStore));
+        postToTerminals(message, Notice.Incident.Stage.OVER, report, false);
+        log.tellEnd(message, () -> report);
         save(message);
         incidents.recorder().flush();
+    }
+
+    /// Tells the chats of an end that was held back, because the fault kept returning.
+    void showHeldEnd(PostedNotice message, Supplier<String> state, Predicate<IncidentTopic> lasts) {
+        log.tellEnd(
+                message,
+                () -> IncidentText.reportEnded(message, state.get(), isLast(message, lasts), Optional.empty()));
+    }
+
+    private boolean isLast(PostedNotice message, Predicate<IncidentTopic> lasts) {
+        return postedNotices().values().stream()
+                .noneMatch(
+                        other -> other.isOpen() && !other.topic().equals(message.topic()) && lasts.test(other.topic()));
     }
 
     /// Ends an incident that has lost its notice: the store failed between the two, or another watch has opened it.
@@ -201,33 +223,13 @@ final class IncidentNotifier {
         var rest = new HashMap<>(postedNotices());
         rest.remove(topic);
         saveAll(rest);
+        log.forget(topic);
     }
 
-    private void postToRooms(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
+    private void postToTerminals(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
         LOG.info("told: {}", report.rows().getFirst().text());
-        for (var room : rooms) {
-            var place = new Place(room, "");
-            var mentions = calls ? mentionsAt(place) : List.<String>of();
-            environment.rooms().accept(place, new Notice.Incident(message.id(), cluster, stage, report, mentions));
-        }
-    }
-
-    /// A terminal has no mentions, and shows the names.
-    private List<String> mentionsAt(Place place) {
-        var people = environment.people();
-        return peopleOnCall()
-                .flatMap(person -> place.chat().equals("console")
-                        ? Stream.of(person.name())
-                        : people.accounts(person.name()).stream()
-                                .filter(account -> account.chat().equals(place.chat()))
-                                .map(People.Account::id))
-                .sorted()
-                .toList();
-    }
-
-    private Stream<Person> peopleOnCall() {
-        return environment.people().all().stream()
-                .filter(person -> person.groups().stream().anyMatch(onCallGroups::contains));
+        var notice = new Notice.Incident(message.id(), cluster, stage, report, calls ? incidents.people() : List.of());
+        terminals.forEach(place -> environment.rooms().accept(place, notice));
     }
 
     void save(PostedNotice message) {

@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class IncidentRecorder {
     private final Map<String, Map<IncidentTopic, IncidentId>> newestBySource = new HashMap<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile BiConsumer<RunProgress, Incident> onPlanAdded = (_, _) -> {};
     private final Queue<IncidentEntry> pendingWrites = new LinkedBlockingQueue<>(MAX_PENDING_WRITES);
     private final ReentrantLock writeLock = new ReentrantLock();
     /// Whether the last write failed, so that it may or may not have happened.
@@ -89,6 +91,11 @@ public final class IncidentRecorder {
                     new IncidentEvent.Closed(clock.now(), "It continues as incident " + older.id() + "."));
             cache(older);
         });
+    }
+
+    /// `listener` learns of each plan that joins an incident. It runs under the lock, and must not throw.
+    public void onPlanAdded(BiConsumer<RunProgress, Incident> listener) {
+        onPlanAdded = listener;
     }
 
     /// `listener` runs after each event, and must return at once.
@@ -139,7 +146,10 @@ public final class IncidentRecorder {
         var asked = new IncidentEvent.PlanAsked(run.run(), run.digest().brief(), plan.title(), asker);
         openIncidents(plan.ask().cluster().value()).stream()
                 .filter(incident -> !incident.requestedPlans().contains(asked))
-                .forEach(incident -> addEvent(incident.id(), asked));
+                .forEach(incident -> {
+                    addEvent(incident.id(), asked);
+                    onPlanAdded.accept(run, incident);
+                });
     }
 
     /// Finds the plans that are older than their incident, and those that a crash has kept from it.

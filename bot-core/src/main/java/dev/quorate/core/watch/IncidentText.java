@@ -117,7 +117,7 @@ final class IncidentText {
                     + down.stream().map(Formats::sanitizeName).collect(Collectors.joining(", ")) + "."));
         }
         rows.addAll(new UrgencyText(poll.seen(), poll.findings()).clientRows());
-        rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
+        rows.add(Report.Row.text("I am looking for the cause, and will post it here. You can also ask me:"));
         rows.add(Report.Row.command("diagnose"));
         return Report.of(rows)
                 .about(poll.findings().stream()
@@ -187,19 +187,32 @@ final class IncidentText {
                         .text());
     }
 
-    /// Equal for two reports that differ only in their evidence and figures, which is worth no edit.
+    /// Equal for two reports that differ only in their evidence and figures, which is worth no new message.
     static String contentHash(PostedNotice message, Report report, Optional<Incident> incident) {
-        var causes = report.findings().stream()
+        var own = report.rows().stream()
+                .filter(row -> row.style() == Report.Style.HEADLINE || isAlert(row))
+                .map(Report.Row::text)
+                .toList();
+        return Fingerprint.sha256(message.times() + " " + listCauseKeys(report) + own + report.buttons()
+                + incident.map(open -> open.id() + describeOwner(open)).orElse(""));
+    }
+
+    static List<String> listCauseKeys(Report report) {
+        return report.findings().stream()
                 .filter(finding -> finding.matters() || FaultFinder.countsAsFault(finding))
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .toList();
-        var own = report.rows().stream()
-                .filter(row ->
-                        row.style() == Report.Style.HEADLINE || row.text().startsWith(AlertText.SOURCE))
+    }
+
+    static List<String> listAlerts(Report report) {
+        return report.rows().stream()
+                .filter(IncidentText::isAlert)
                 .map(Report.Row::text)
                 .toList();
-        return Fingerprint.sha256(message.times() + " " + causes + own + report.buttons()
-                + incident.map(open -> open.id() + describeOwner(open)).orElse(""));
+    }
+
+    private static boolean isAlert(Report.Row row) {
+        return row.text().startsWith(AlertText.SOURCE);
     }
 }

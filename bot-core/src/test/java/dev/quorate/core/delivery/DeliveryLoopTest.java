@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
-import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.ChatCaller;
 import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.channel.Edit;
 import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
@@ -33,15 +33,17 @@ public final class DeliveryLoopTest {
         var card = post.chat.standing().getFirst();
         assertThat(card.text()).isEqualTo("card run-1 done end");
         assertThat(card.thread).isEmpty();
-        assertThat(texts())
+        assertThat(texts().stream().flatMap(String::lines))
                 .containsSubsequence(
                         "line run-1 approved",
                         "line run-1 begins 1",
+                        "excerpt of step 1, 8 lines",
                         "line run-1 proven 1",
                         "line run-1 begins 2",
+                        "excerpt of step 2, 8 lines",
                         "line run-1 proven 2",
                         "line run-1 done")
-                .contains("excerpt of step 1, 8 lines", "file run-1-1.log", "excerpt of step 2, 8 lines");
+                .contains("file run-1-1.log");
         assertThat(post.chat.standing().stream().skip(1))
                 .allMatch(message -> message.thread.equals(Optional.of(card.ts)));
     }
@@ -115,12 +117,14 @@ public final class DeliveryLoopTest {
     }
 
     @Test
-    void the_file_of_an_answer_that_never_gets_through_holds_up_nobody_for_long() {
+    void the_file_of_an_answer_that_never_gets_through_holds_up_nobody_and_is_not_claimed() {
         post.chat.script(method -> method.equals("upload") ? Fate.UNREACHED : Fate.WELL);
         post.at(Duration.ZERO, story.place(), preview());
         story.said(10, "line two");
-        post.run(Duration.ofSeconds(20));
+        post.run(Duration.ofSeconds(3));
         assertThat(texts()).containsExactly("preview", "line two");
+        post.run(Duration.ofSeconds(20));
+        assertThat(texts()).containsExactly("The file of this message did not arrive.\npreview", "line two");
 
         post.chat.script(_ -> Fate.WELL);
         // These use up the burst, so that the file has to wait for its turn.
@@ -182,12 +186,13 @@ public final class DeliveryLoopTest {
                         post.clock,
                         dialect,
                         ChatLimits.SharedLimiters.of(dialect.limits()),
-                        ChannelSender.MAX_SUMMARY_WAIT),
+                        Runnable::run),
                 "C1");
         var calls = new ArrayList<String>();
         for (var second = 0; second < 100; second += 2) {
             for (var id : List.of(PlainDialect.OLD, "new")) {
-                if (!(chatCaller.update(id, () -> "card", 0, post.clock.now()) instanceof Result.Later)) {
+                if (!(chatCaller.update(id, new Edit.LiveJournal<>("card"), 0, post.clock.now())
+                        instanceof Result.Later)) {
                     calls.add(id);
                 }
             }

@@ -165,6 +165,6 @@ public final class VirtualDispatcher {
                 clock,
                 dialect,
                 ChatLimits.SharedLimiters.of(dialect.limits()),
-                ChannelSender.MAX_SUMMARY_WAIT);
+                Runnable::run);
     }
 }

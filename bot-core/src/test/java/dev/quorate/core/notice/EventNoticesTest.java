@@ -73,7 +73,10 @@ class EventNoticesTest {
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
-            assertThat(shown(abridged)).isEqualTo(shown(ThreadNoticeFilter.select(event, before, now, "unix", told)));
+            var inThread = ThreadNoticeFilter.select(event, before, now, "unix", told).stream()
+                    .filter(notice -> !(notice instanceof Notice.PlanAttached))
+                    .toList();
+            assertThat(shown(abridged)).isEqualTo(shown(inThread));
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 record ButtonlessOutbox(Outbox outbox) implements Outbox {
 
     private static Notice removeButtons(Notice notice) {
-        if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)) {
-            return new Notice.Incident(id, cluster, stage, report.offering(List.of()), calls);
+        if (notice instanceof Notice.Incident incident) {
+            return incident.withReport(incident.report().offering(List.of()));
         }
         if (notice instanceof Notice.Reported(var run, var report, var audience)) {
             return new Notice.Reported(run, report.offering(List.of()), audience);

@@ -155,18 +155,22 @@ final class StorelessWatch implements AutoCloseable {
 
         @Override
         public void showNotice(Place place, Notice notice) {
-            if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)
-                    && (passed.contains(id)
-                            || (cluster.isEmpty() && !calls.isEmpty())
-                            || report.findings().stream()
-                                    .anyMatch(finding -> finding.severity() == Severity.CRITICAL))) {
-                passed.add(id);
-                var rows = new ArrayList<>(report.rows());
+            if (notice instanceof Notice.Incident incident
+                    && (passed.contains(incident.alarm()) || isCritical(incident))) {
+                passed.add(incident.alarm());
+                var rows = new ArrayList<>(incident.report().rows());
                 rows.add(1, Report.Row.text(NO_COMMANDS_NOTE));
                 room.accept(
                         place,
-                        new Notice.Incident(id, cluster, stage, Report.of(rows).about(report.findings()), calls));
+                        incident.withReport(
+                                Report.of(rows).about(incident.report().findings())));
             }
+        }
+
+        private static boolean isCritical(Notice.Incident incident) {
+            return (incident.cluster().isEmpty() && !incident.calls().isEmpty())
+                    || incident.report().findings().stream()
+                            .anyMatch(finding -> finding.severity() == Severity.CRITICAL);
         }
     }
 }

@@ -55,11 +55,11 @@ final class DiscordStoryTest {
         var card = stage.discord().message(OPS, stage.card()).orElseThrow();
         assertThat(card.findValues("custom_id")).isEmpty();
         assertThat(FakeDiscord.readsWithoutEmbeds(card)).startsWith("**Done: replace member 10.0.1.2");
-        Await.until("the summary", () -> discord.transcript(stage.card()).contains("Result:"));
+        Await.until("the picture", () -> discord.transcript(stage.card()).contains(".png"));
         var thread = discord.messages(stage.card()).stream()
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();
-        assertThat(thread.get(thread.size() - 2).toString()).contains(".png");
+        assertThat(thread.toString()).containsSubsequence("Running:", ".txt", "Journal of", "Result:", ".png");
         var lines = picture.column("Thread")
                 .told(Stream.concat(Stream.of(card), thread.stream()).toList(), discord::file);
         picture.save("discord");

@@ -84,7 +84,7 @@ final class SlackStoryTest {
                 () -> ThreadPicture.awaitLines(stage.scene().store(), "slack"));
         Await.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan, carol);
-        assertThat(thread.getLast().get("text").getAsString()).contains("Result:");
+        assertThat(slack.transcript(ROOM)).containsSubsequence("Running:", ".txt", "Journal of", "Result:", ".png");
         var lines = picture.column("Thread").told(thread, slack::file);
         picture.save("slack");
         ThreadPicture.isShort("Slack", thread.size(), lines);

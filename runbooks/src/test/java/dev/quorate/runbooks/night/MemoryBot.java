@@ -203,6 +203,7 @@ final class MemoryBot implements ChatPort.Live {
             when told.stage() == Notice.Incident.Stage.OVER -> post("resolved", "", "", told.text());
             case Notice.PlanPreviewed _,
                     Notice.QuorumShown _,
+                    Notice.PlanAttached _,
                     Notice.HostLines _,
                     Notice.HostSpill _,
                     Notice.Incident _ -> {}

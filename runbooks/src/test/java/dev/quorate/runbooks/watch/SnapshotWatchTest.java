@@ -219,6 +219,7 @@ final class SnapshotWatchTest {
                         seen -> seen,
                         _ -> schedule,
                         _ -> List.of(),
+                        _ -> List.of(),
                         _ -> ExpectedDisruption.NONE,
                         _ -> Planner.NONE,
                         (_, incident) -> told.add(incident),

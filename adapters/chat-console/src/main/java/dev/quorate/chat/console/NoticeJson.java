@@ -45,7 +45,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
             case Notice.Incident incident -> List.of(incidentJson(incident, first));
             case Notice.Answered(var text, _) ->
                 List.of(textFields("answer", text).node());
-            case Notice.QuorumShown _ -> render(new Notice.Answered(notice.text()), first);
+            case Notice.QuorumShown _, Notice.PlanAttached _ -> render(new Notice.Answered(notice.text()), first);
             case Notice.Offered(var text, _) -> render(new Notice.Answered(text), first);
             case Notice.Abridged(var whole, var brief) ->
                 render(whole, first).stream()

@@ -70,7 +70,8 @@ final class NoticeJsonTest {
                         .filter(kind -> samples().values().stream().noneMatch(kind::isInstance))
                         .map(Class::getSimpleName))
                 .as("those that are written as another kind")
-                .containsExactlyInAnyOrder("Offered", "AlreadyAsked", "Timed", "Abridged", "QuorumShown");
+                .containsExactlyInAnyOrder(
+                        "Offered", "AlreadyAsked", "Timed", "Abridged", "QuorumShown", "PlanAttached");
     }
 
     private static Map<String, Notice> samples() {

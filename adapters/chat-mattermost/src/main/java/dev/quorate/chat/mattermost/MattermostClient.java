@@ -23,11 +23,7 @@ record MattermostClient(MattermostRest rest, String url, WrittenPosts written)
 
     @Override
     public Result<String> post(Post<MattermostMessage> post) {
-        Result<String> text = new Result.Done<>(post.message().markdown());
-        for (var user : post.message().calls()) {
-            text = text.flatMap(soFar -> lookUpMention(user).map(name -> soFar + name));
-        }
-        return text.flatMap(markdown -> {
+        return withMentions(post.message()).flatMap(markdown -> {
             var body = newPost(
                     post.channel(), post.thread(), markdown, post.message().hasLink());
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
@@ -39,6 +35,14 @@ record MattermostClient(MattermostRest rest, String url, WrittenPosts written)
             }
             return remember(posted);
         });
+    }
+
+    private Result<String> withMentions(MattermostMessage message) {
+        Result<String> text = new Result.Done<>(message.markdown());
+        for (var user : message.calls()) {
+            text = text.flatMap(soFar -> lookUpMention(user).map(name -> soFar + name));
+        }
+        return text;
     }
 
     /// Returns the mention of a user. If the lookup keeps failing, the post goes out without it.
@@ -57,8 +61,9 @@ record MattermostClient(MattermostRest rest, String url, WrittenPosts written)
 
     @Override
     public Result<String> update(String channel, String id, MattermostMessage message) {
-        var patch = MattermostRest.JSON.createObjectNode().put("message", message.markdown());
-        var edited = remember(rest.send("PUT", "posts/" + id + "/patch", patch));
+        var edited = withMentions(message)
+                .map(markdown -> MattermostRest.JSON.createObjectNode().put("message", markdown))
+                .flatMap(patch -> remember(rest.send("PUT", "posts/" + id + "/patch", patch)));
         // The server answers an edit of a deleted post with a permission error.
         return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.UNCLEAR
                 ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Scope.MESSAGE)

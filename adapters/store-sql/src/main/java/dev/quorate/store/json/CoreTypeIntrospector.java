@@ -75,6 +75,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> isComponent(part, Finding.class, 7)
                             || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
             new FieldDefault("terminal approval", false, part -> isComponent(part, Rule.class, 5)),
+            new FieldDefault("incident turn", Optional.empty(), part -> isComponent(part, Notice.Incident.class, 5)),
             new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
@@ -152,6 +153,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                         || part.getName().equals("keepStopped")
                         || part.getName().equals("planProof")
                         || part.getName().equals("checks")
+                        || isIncidentTurn(part)
                         || isAssessmentStart(part)
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
@@ -173,6 +175,12 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         return part instanceof AnnotatedMember member
                 && member.getDeclaringClass() == IncidentEvent.Assessed.class
                 && part.getName().equals("since");
+    }
+
+    private static boolean isIncidentTurn(Annotated part) {
+        return part instanceof AnnotatedMember member
+                && member.getDeclaringClass() == Notice.Incident.class
+                && part.getName().equals("turn");
     }
 
     private static boolean isPlaceList(Annotated part) {

@@ -28,6 +28,7 @@ public final class StoredForm {
             case Notice.Timed(var answer, var times) -> new Notice.Timed(of(answer), times);
             case Notice.CardShown _,
                     Notice.PlanPreviewed _,
+                    Notice.PlanAttached _,
                     Notice.StepChanged _,
                     Notice.HostLines _,
                     Notice.HostSpill _,

@@ -223,8 +223,8 @@ final class CardSender<M> {
         if (!isPlanDue && chatCaller.now().isBefore(card.nextEditAt)) {
             return card.nextEditAt;
         }
-        return switch (chatCaller.update(
-                sent.get(), () -> isRefused ? renderState(card.newest) : renderSafely(card.newest), 0, card.queuedAt)) {
+        Edit<M> edit = isRefused ? new Edit.PlainCardState<>(card.newest) : new Edit.CardState<>(card.newest);
+        return switch (chatCaller.update(sent.get(), edit, 0, card.queuedAt)) {
             case Result.Done<String> _ -> {
                 if (!isRefused) {
                     plans.markShown(card.newest);
@@ -314,14 +314,6 @@ final class CardSender<M> {
         plans.forget(card.newest.run());
         pendingCards.remove(card.newest.run());
         return chatCaller.now();
-    }
-
-    /// A chat may refuse to turn a card into a plain message.
-    private M renderState(Card card) {
-        var text = card.plan().title() + ": " + card.stateLabel() + ".";
-        return channelMetadata.visibilityOf(card.run()) instanceof PlanVisibility.InMessages
-                ? renderer.renderPlain(text)
-                : renderer.renderText(text);
     }
 
     private M renderSafely(Card card) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tracks the threads and cards of one channel. The data is stored in the outbox, so it survives a restart.
-public final class ChannelMetadata implements IncidentSender.MessageIds {
+public final class ChannelMetadata implements IncidentSender.Memory {
     private final Outbox outbox;
     private final ChatDialect dialect;
     private final String channel;
@@ -36,8 +36,8 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
         return "thread/" + channel + "/" + root;
     }
 
-    static String incidentKey(String id, String channel) {
-        return "incident/" + channel + "/" + id;
+    private String alarmKey(String alarm) {
+        return "alarm/" + channel + "/" + alarm;
     }
 
     static String planKey(String digest) {
@@ -55,6 +55,7 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
     public static Optional<RunId> runOf(Notice notice) {
         return switch (notice) {
             case Notice.CardShown(var card) -> Optional.of(card.run());
+            case Notice.PlanAttached(var card) -> Optional.of(card.run());
             case Notice.VoteCast vote -> Optional.of(vote.run());
             case Notice.RunChanged run -> Optional.of(run.run());
             case Notice.StepChanged step -> Optional.of(step.run());
@@ -96,23 +97,20 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
         return messageInChannel(cardKey(run));
     }
 
-    /// The watch's message of this id in this channel.
     @Override
-    public Optional<String> findIncidentMessage(String id) {
-        return messageInChannel(incidentKey(id, channel));
+    public AlarmThread findAlarmThread(String alarm) {
+        return get(alarmKey(alarm))
+                .map(AlarmThread::parse)
+                .or(() -> messageInChannel("incident/" + channel + "/" + alarm).map(AlarmThread::ofEarlierRelease))
+                .orElse(AlarmThread.EMPTY);
     }
 
     @Override
-    public void markIncidentsShown(List<Long> entries, Map<String, String> messages) {
-        var metadata = new HashMap<String, String>();
-        messages.forEach((id, at) -> {
-            metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : prefixWithChannel(at));
-            if (!at.isEmpty()) {
-                // A reply to a call, such as `ack`, then needs no mention.
-                metadata.put(threadKey(channel, at), id);
-            }
-        });
-        markDelivered(entries, metadata);
+    public void storeAlarmThread(String alarm, AlarmThread thread, List<Long> delivered) {
+        var metadata = new HashMap<>(Map.of(alarmKey(alarm), thread.toMetadata()));
+        // A reply to a call, such as `ack`, then needs no mention.
+        thread.reports().forEach(report -> metadata.put(threadKey(channel, report.message()), alarm));
+        markDelivered(delivered, metadata);
     }
 
     /// The account that asked for it.

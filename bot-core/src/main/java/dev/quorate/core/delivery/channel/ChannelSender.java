@@ -4,7 +4,7 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
-import java.time.Duration;
+import dev.quorate.core.run.Slice;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,28 +16,26 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// The only sender of a channel. Lines go first and in order. Cards are kept current as often as the chat allows. Host
-/// journals are sent when nothing else is waiting. The summary of a run waits a little for the run's journals and
-/// picture, so that it ends the thread.
+/// The only sender of a channel. Lines, first cards, the turns of incidents and the messages of host journals go first,
+/// in the order of their events. Cards and alarms are kept current as often as the chat allows. No message waits for an
+/// upload: a file begins in its turn, except that journals and pictures are uploaded when nothing else is waiting.
 ///
 /// Each turn does one thing and returns the time of the next turn. The caller does the scheduling.
 public final class ChannelSender<M> {
     private static final int QUEUE_CAPACITY = 2_000;
 
-    /// The summary calls people and holds up the channel's other lines, so it waits no longer after the run's end.
-    public static final Duration MAX_SUMMARY_WAIT = Duration.ofSeconds(10);
-
-    /// After an outage, all journals of the run may be waiting. This counts from the report of the outage.
-    private static final Duration MAX_CATCH_UP_WAIT = Duration.ofSeconds(30);
-
     /// An item that must be posted in order.
     private sealed interface QueuedItem {
+        OutboxEntry entry();
+
         record Line(OutboxEntry entry) implements QueuedItem {}
 
-        record FirstCard(RunId run) implements QueuedItem {}
+        record FirstCard(OutboxEntry entry, RunId run) implements QueuedItem {}
 
-        /// The end of a run. Those of its journals and picture that are not sent by `until` follow the summary.
-        record Summary(OutboxEntry entry, RunId run, Instant until) implements QueuedItem {}
+        record Journal(OutboxEntry entry, PendingHostLog log) implements QueuedItem {}
+
+        /// The end of a run.
+        record Summary(OutboxEntry entry, RunId run) implements QueuedItem {}
     }
 
     private final ChatCaller<M> chatCaller;
@@ -49,22 +47,23 @@ public final class ChannelSender<M> {
     private final HostLogSender<M> logs;
     private final QuorumPictureSender<M> pictures;
     private final LateDeliveryReporter<M> late;
-    private final Duration summaryWait;
+    private final FileSender<M> files;
     private final Deque<QueuedItem> sendQueue = new ArrayDeque<>();
     private final Queue<OutboxEntry> unroutedEntries = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
 
     public ChannelSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
-        summaryWait = context.summaryWait();
+        files = new FileSender<>(chatCaller, context);
         channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
         late = new LateDeliveryReporter<>(chatCaller, channelMetadata, context);
         approverNotifier =
                 new ApproverNotifier<>(chatCaller, channelMetadata, context.rendering(), context.approvers());
-        incidents = new IncidentSender<>(chatCaller, channelMetadata, context.rendering());
+        incidents = new IncidentSender<>(chatCaller, channelMetadata, files, context.rendering());
         cards = new CardSender<>(chatCaller, channelMetadata, context, approverNotifier);
         logs = new HostLogSender<>(chatCaller, channelMetadata, context, late);
         pictures = new QuorumPictureSender<>(chatCaller, channelMetadata, context);
-        lines = new LineSender<>(chatCaller, channelMetadata, context, late, this::metadataFor, this::onDelivered);
+        lines = new LineSender<>(
+                chatCaller, channelMetadata, context, late, files, this::metadataFor, this::onDelivered);
     }
 
     /// Adds an entry that was already waiting when this process started.
@@ -90,25 +89,28 @@ public final class ChannelSender<M> {
     /// Does one thing, if allowed. Returns the time of the next turn: now or earlier if more work is ready.
     public Instant sendNext() {
         routeNewEntries();
-        var now = chatCaller.now();
-        if (now.isBefore(chatCaller.pausedUntil())) {
-            return chatCaller.pausedUntil();
+        var first = sendQueue.isEmpty()
+                ? Long.MAX_VALUE
+                : sendQueue.getFirst().entry().number();
+        return chatCaller.runFirstReady(List.of(
+                () -> chatCaller.hasLastUploadFailed() ? NextTurn.NEVER : files.sendNext(),
+                () -> incidents.postNext(first),
+                this::sendNextInOrder,
+                // A call must not wait behind a line that is stuck.
+                () -> incidents.postNext(Long.MAX_VALUE),
+                cards::sendNext,
+                incidents::editNext,
+                approverNotifier::sendDueReminders,
+                files::sendNext,
+                this::sendWhenIdle));
+    }
+
+    private Instant sendWhenIdle() {
+        if (!sendQueue.isEmpty()) {
+            return NextTurn.NEVER;
         }
-        var told = sendNextInOrder();
-        if (!told.isAfter(now) || now.isBefore(chatCaller.pausedUntil())) {
-            return told;
-        }
-        var shown = NextTurn.earlierOf(
-                incidents.sendNext(), NextTurn.earlierOf(cards.sendNext(), approverNotifier.sendDueReminders()));
-        var next = NextTurn.earlierOf(told, shown);
-        if (!next.isAfter(now) || !sendQueue.isEmpty()) {
-            return next;
-        }
-        var rest = logs.isEmpty() ? pictures.sendNext() : logs.sendNext();
-        if (logs.isEmpty() && cards.isEmpty() && rest.equals(NextTurn.NEVER)) {
-            rest = late.sendNext();
-        }
-        return NextTurn.earlierOf(next, rest);
+        var next = logs.isEmpty() ? pictures.sendNext() : logs.sendNext();
+        return logs.isEmpty() && cards.isEmpty() && next.equals(NextTurn.NEVER) ? late.sendNext() : next;
     }
 
     /// Sorting reads stored metadata. If that fails, the outbox entry stays queued for the next turn.
@@ -123,12 +125,12 @@ public final class ChannelSender<M> {
         switch (entry.outgoing().notice()) {
             case Notice.CardShown(var card) -> {
                 if (cards.add(entry, card)) {
-                    sendQueue.addLast(new QueuedItem.FirstCard(card.run()));
+                    sendQueue.addLast(new QueuedItem.FirstCard(entry, card.run()));
                 }
             }
             case Notice.Incident incident -> incidents.add(entry, incident);
-            case Notice.HostLines output -> logs.add(entry, output, Optional.empty());
-            case Notice.HostSpill(var last, var slice) -> logs.add(entry, last, Optional.of(slice));
+            case Notice.HostLines output -> addJournal(entry, output, Optional.empty());
+            case Notice.HostSpill(var last, var slice) -> addJournal(entry, last, Optional.of(slice));
             case Notice.StepChanged step -> {
                 if (endsStep(step)) {
                     logs.endLogs(step.run(), entry.number());
@@ -140,8 +142,7 @@ public final class ChannelSender<M> {
                     logs.endLogs(run.run(), entry.number());
                 }
                 if (run.state().isOver()) {
-                    var until = chatCaller.deadlineAfter(summaryWait, entry.at());
-                    sendQueue.addLast(new QueuedItem.Summary(entry, run.run(), until));
+                    sendQueue.addLast(new QueuedItem.Summary(entry, run.run()));
                 } else {
                     sendQueue.addLast(new QueuedItem.Line(entry));
                 }
@@ -149,6 +150,7 @@ public final class ChannelSender<M> {
             case Notice.VoteCast _,
                     Notice.HealthSeen _,
                     Notice.PlanPreviewed _,
+                    Notice.PlanAttached _,
                     Notice.Refused _,
                     Notice.Answered _,
                     Notice.QuorumShown _,
@@ -159,6 +161,10 @@ public final class ChannelSender<M> {
                     Notice.Abridged _,
                     Notice.Broken _ -> sendQueue.addLast(new QueuedItem.Line(entry));
         }
+    }
+
+    private void addJournal(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
+        logs.add(entry, output, slice).ifPresent(log -> sendQueue.addLast(new QueuedItem.Journal(entry, log)));
     }
 
     private static boolean endsStep(Notice.StepChanged step) {
@@ -194,7 +200,12 @@ public final class ChannelSender<M> {
     private Instant sendNextInOrder() {
         return switch (sendQueue.peekFirst()) {
             case null -> NextTurn.NEVER;
-            case QueuedItem.FirstCard(var run) -> cards.postFirstCard(run, sendQueue::removeFirst);
+            case QueuedItem.FirstCard(_, var run) -> cards.postFirstCard(run, sendQueue::removeFirst);
+            case QueuedItem.Journal(_, var log) ->
+                logs.postFirstMessage(log).orElseGet(() -> {
+                    sendQueue.removeFirst();
+                    return chatCaller.now();
+                });
             case QueuedItem.Summary summary -> sendSummary(summary);
             case QueuedItem.Line _ -> lines.sendNext(leadingLineEntries());
         };
@@ -202,22 +213,11 @@ public final class ChannelSender<M> {
 
     private Instant sendSummary(QueuedItem.Summary summary) {
         var entry = summary.entry();
-        var run = summary.run();
-        var thread = channelMetadata.threadRoot(run);
-        var afterReport = thread.flatMap(root -> late.reportBeforeResult(entry, root));
-        if (afterReport.isPresent()) {
-            sendQueue.removeFirst();
-            sendQueue.addFirst(new QueuedItem.Summary(entry, run, chatCaller.timeAfter(MAX_CATCH_UP_WAIT)));
-            return afterReport.get();
-        }
-        // An outage that has just begun either ends soon, or gets its report.
-        var isNewOutage = thread.isPresent() && chatCaller.isDown() && !late.isExplained(entry.at(), thread);
-        var until = isNewOutage ? chatCaller.timeAfter(summaryWait) : summary.until();
-        if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSentOrSkipped(run))) {
-            pictures.enqueue(run);
-            return NextTurn.earlierOf(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
-        }
-        return lines.sendNext(List.of(entry));
+        return channelMetadata
+                .threadRoot(summary.run())
+                .flatMap(root -> late.reportBeforeResult(entry, root))
+                .or(() -> logs.announceLateLogs(summary.run()))
+                .orElseGet(() -> lines.sendNext(List.of(entry)));
     }
 
     private List<OutboxEntry> leadingLineEntries() {

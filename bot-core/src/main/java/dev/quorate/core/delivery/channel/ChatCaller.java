@@ -4,6 +4,7 @@ import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.LeaderOnlyClient;
 import dev.quorate.core.delivery.chat.MessageKey;
@@ -13,7 +14,9 @@ import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,12 +40,15 @@ public final class ChatCaller<M> {
 
     private final ChatClient<M> api;
     private final ChatDialect dialect;
+    private final ChatRenderer<M> renderer;
     private final Clock clock;
     private final Clock monotonicClock;
     private final ChatLimits.SharedLimiters limits;
     private final String channel;
     private final RateLimiter postLimiter;
     private final ChannelBackoff backoff;
+    private final BackgroundUpload uploads;
+    private final Map<MessageKey, Result.Refused<String>> refusedUploads = new HashMap<>();
     private final UploadBackoff uploadBackoff = new UploadBackoff();
     private final UnconfirmedPosts unconfirmed = new UnconfirmedPosts();
     private final SentMessageCache messageCache = new SentMessageCache();
@@ -52,6 +58,8 @@ public final class ChatCaller<M> {
     public ChatCaller(DeliveryContext<M> context, String channel) {
         api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
         dialect = context.dialect();
+        renderer = context.rendering();
+        uploads = new BackgroundUpload(context.uploadThreads());
         clock = context.clock();
         monotonicClock = clock.monotonic();
         limits = context.limits();
@@ -71,12 +79,6 @@ public final class ChatCaller<M> {
 
     Instant timeAfter(Duration pause) {
         return now().plus(pause);
-    }
-
-    /// Returns the steady time at which `span` has passed since the wall-clock time `from`; `span` from now at most.
-    Instant deadlineAfter(Duration span, Instant from) {
-        var passed = Duration.between(from, wallTime());
-        return timeAfter(passed.isNegative() ? span : span.minus(passed));
     }
 
     /// Returns the wall-clock time, for comparisons with stored times.
@@ -111,6 +113,22 @@ public final class ChatCaller<M> {
         return backoff.isDown();
     }
 
+    /// Gives the senders a turn in their order, until one has done something or the channel is paused. Returns the time
+    /// of the next turn.
+    Instant runFirstReady(List<Supplier<Instant>> senders) {
+        var next = NextTurn.NEVER;
+        for (var sender : senders) {
+            if (isPaused()) {
+                return pausedUntil();
+            }
+            next = NextTurn.earlierOf(next, sender.get());
+            if (!next.isAfter(now())) {
+                break;
+            }
+        }
+        return next;
+    }
+
     void markBacklogEntry(long entry) {
         unconfirmed.markBacklogEntry(entry);
     }
@@ -135,6 +153,9 @@ public final class ChatCaller<M> {
             var lookup = searchOwnMessages(thread, since.get(), queuedAt, hasKey);
             var answer = confirmByLookup(
                     key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
+            if (answer.orElse(null) instanceof Result.Done<PostedMessage>(var found)) {
+                messageCache.markPosted(found.id(), found.key());
+            }
             // A history that cannot be read must not silence a chat that takes posts. The price may be a duplicate.
             var skipsRead = failedReads > failedBefore && hasGivenUpReading();
             if (answer.isPresent() && !skipsRead) {
@@ -165,10 +186,14 @@ public final class ChatCaller<M> {
     }
 
     /// An edit replaces the whole message, so it is safe to repeat.
-    public Resolved<String> update(String id, Supplier<M> message, int reserve, Instant queuedAt) {
+    public Resolved<String> update(String id, Edit<M> edit, int reserve, Instant queuedAt) {
         var limiter = dialect.isOldMessage(id, wallTime()) ? limits.oldUpdates() : limits.updates();
         if (!limiter.tryTakeToken(now(), reserve)) {
             return retryAt(limiter.nextAllowedAt(now(), reserve));
+        }
+        var message = edit.render(renderer);
+        if (message.isEmpty()) {
+            return new Result.Refused<>("the edit would lose a fact", "It stays as it is.", Result.Scope.UNCLEAR);
         }
         var edited = resolveOutcome(api.update(channel, id, message.get()), limiter, queuedAt);
         if (edited instanceof Result.Refused<String> refusal && refusal.reach() != Result.Scope.UNCLEAR) {
@@ -185,15 +210,15 @@ public final class ChatCaller<M> {
         return resolveOutcome(api.postEphemeral(channel, user, thread, message), postLimiter, queuedAt);
     }
 
-    /// The file's title must be unique in its thread, because it identifies the file when reading back.
+    /// Starts an upload, or says how it stands; the caller repeats this call until it is settled. The file's title must
+    /// be
+    /// unique in its thread, because it identifies the file when reading back.
     Resolved<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant queuedAt) {
-        var already = messageCache.find(key);
-        if (already.isPresent()) {
-            return new Result.Done<>(already.get().id());
+        var known = findUploadResult(key);
+        if (known.isPresent()) {
+            return known.get();
         }
-        var free = laterOf(
-                uploadBackoff.pausedUntil(),
-                laterOf(postLimiter.nextAllowedAt(now()), limits.uploads().nextAllowedAt(now())));
+        var free = nextUploadAt();
         if (free.isAfter(now())) {
             return retryAt(free);
         }
@@ -213,24 +238,56 @@ public final class ChatCaller<M> {
             return retryAt(limits.uploads().nextAllowedAt(now()));
         }
         postLimiter.tryTakeToken(now());
-        var outcome = api.upload(file, body);
+        uploads.start(key, queuedAt, () -> api.upload(file, body));
+        return findUploadResult(key).orElseGet(() -> retryAt(nextUploadAt()));
+    }
+
+    private Instant nextUploadAt() {
+        return laterOf(
+                uploadBackoff.pausedUntil(),
+                laterOf(postLimiter.nextAllowedAt(now()), limits.uploads().nextAllowedAt(now())));
+    }
+
+    /// Returns empty if the file may be uploaded now.
+    private Optional<Resolved<String>> findUploadResult(MessageKey key) {
+        uploads.takeFinished().ifPresent(this::recordUpload);
+        var already = messageCache.find(key);
+        if (already.isPresent()) {
+            return Optional.of(new Result.Done<>(already.get().id()));
+        }
+        if (refusedUploads.containsKey(key)) {
+            return Optional.of(refusedUploads.remove(key));
+        }
+        if (isPaused()) {
+            return Optional.of(retryAt(pausedUntil()));
+        }
+        return uploads.isRunning() ? Optional.of(new Result.Later<>(BackgroundUpload.POLL_INTERVAL)) : Optional.empty();
+    }
+
+    private void recordUpload(BackgroundUpload.Finished upload) {
+        var outcome = upload.outcome();
         if (outcome instanceof Result.Unknown<String>) {
-            unconfirmed.markInterrupted(key, wallTime());
+            unconfirmed.markInterrupted(upload.key(), wallTime());
         } else if (outcome instanceof Result.Done<String>) {
-            unconfirmed.markSettled(key);
+            unconfirmed.markSettled(upload.key());
         }
         if (outcome instanceof Result.Unknown<String> || outcome instanceof Result.Unreached<String>) {
             if (!uploadBackoff.isFailing()) {
                 LOG.warn("an upload to {} failed, and is tried again: {}", dialect.name(), outcome);
             }
-            return retryAt(uploadBackoff.onFailure(now()));
+            uploadBackoff.onFailure(now());
+            return;
         }
         uploadBackoff.resetFailures();
-        var uploaded = resolveOutcome(outcome, limits.uploads(), queuedAt);
-        if (uploaded instanceof Result.Done<String>(var id)) {
-            messageCache.markPosted(id, key);
+        switch (resolveOutcome(outcome, limits.uploads(), upload.queuedAt())) {
+            case Result.Done<String>(var id) -> messageCache.markPosted(id, upload.key());
+            case Result.Refused<String> refusal -> refusedUploads.put(upload.key(), refusal);
+            case Result.Later<String> _ -> {}
         }
-        return uploaded;
+    }
+
+    boolean hasLastUploadFailed() {
+        return uploadBackoff.isFailing();
     }
 
     /// Whether uploads keep failing while other calls work.

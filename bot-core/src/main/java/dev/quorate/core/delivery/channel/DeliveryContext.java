@@ -9,13 +9,13 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.Outbox;
-import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /// What every sender of a chat works with.
 ///
-/// - `summaryWait`: how long after the end of a run its summary waits for the uploads of journals and picture
+/// - `uploadThreads`: runs uploads, so that no message waits for one
 public record DeliveryContext<M>(
         ChatClient<M> api,
         Outbox outbox,
@@ -26,4 +26,4 @@ public record DeliveryContext<M>(
         Clock clock,
         ChatDialect dialect,
         ChatLimits.SharedLimiters limits,
-        Duration summaryWait) {}
+        Executor uploadThreads) {}

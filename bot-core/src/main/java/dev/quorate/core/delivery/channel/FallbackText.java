@@ -35,6 +35,7 @@ final class FallbackText {
             case Notice.Broken _ -> "I hit an internal error.";
             case Notice.CardShown _,
                     Notice.PlanPreviewed _,
+                    Notice.PlanAttached _,
                     Notice.HostLines _,
                     Notice.HostSpill _,
                     Notice.Answered _,

@@ -31,13 +31,32 @@ final class HostLogSender<M> {
         fileUploader = new LogFileUploader<>(chatCaller, channelMetadata, context, late, liveLog);
     }
 
-    /// `slice` locates all of the lines, if `output` has only the last ones.
-    void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
-        var log = pendingLogs.stream()
-                .filter(known -> known.belongsTo(output) && known.acceptsEntry(entry))
-                .findFirst()
-                .orElseGet(() -> startLog(entry, output));
+    /// Returns the log if this entry begins it. Its message must then be posted in order with the lines.
+    ///
+    /// - `slice`: locates all of the lines, if `output` has only the last ones
+    Optional<PendingHostLog> add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
+        var known = pendingLogs.stream()
+                .filter(log -> log.belongsTo(output) && log.acceptsEntry(entry))
+                .findFirst();
+        var log = known.orElseGet(() -> startLog(entry, output));
         log.add(entry, output, slice);
+        return known.isEmpty() ? Optional.of(log) : Optional.empty();
+    }
+
+    /// Posts the message of a log. Returns empty once it is posted, or never will be.
+    Optional<Instant> postFirstMessage(PendingHostLog log) {
+        return liveLog.hasMessage(log)
+                ? Optional.empty()
+                : Optional.of(liveLog.sendNext(log)).filter(next -> !next.equals(NextTurn.NEVER));
+    }
+
+    /// Posts the one message for those journals of a run that came too late for their own. Returns empty if none is
+    /// due.
+    Optional<Instant> announceLateLogs(RunId run) {
+        var ofRun = pendingLogs.stream()
+                .filter(log -> log.source().run().equals(run) && log.hasStepEnded() && liveLog.isTooLateToStart(log))
+                .toList();
+        return ofRun.isEmpty() ? Optional.empty() : fileUploader.announceLateLogs(ofRun);
     }
 
     /// After a restart, the end of a step may already be posted while its log is not.
@@ -65,7 +84,7 @@ final class HostLogSender<M> {
         return hasLogsOf(run) ? Map.of("over/" + run, String.valueOf(entry)) : Map.of();
     }
 
-    boolean hasLogsOf(RunId run) {
+    private boolean hasLogsOf(RunId run) {
         return pendingLogs.stream().anyMatch(log -> log.source().run().equals(run));
     }
 
@@ -76,13 +95,16 @@ final class HostLogSender<M> {
     Instant sendNext() {
         var next = NextTurn.NEVER;
         for (var log : List.copyOf(pendingLogs)) {
-            var turn = log.hasStepEnded() ? NextTurn.NEVER : liveLog.sendNext(log);
+            var turn = liveLog.sendNext(log);
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
             next = NextTurn.earlierOf(next, turn);
         }
-        var over = pendingLogs.stream().filter(PendingHostLog::hasStepEnded).toList();
+        var over = pendingLogs.stream()
+                .filter(PendingHostLog::hasStepEnded)
+                .takeWhile(log -> log.isFinished || liveLog.isTooLateToStart(log))
+                .toList();
         return over.isEmpty() ? next : NextTurn.earlierOf(next, fileUploader.sendNext(over, pendingLogs::removeAll));
     }
 }

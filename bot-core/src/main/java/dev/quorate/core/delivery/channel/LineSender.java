@@ -1,27 +1,23 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
-import dev.quorate.core.delivery.chat.ChatClient.Upload;
 import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.delivery.chat.ChatRenderer;
-import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.MentionText;
-import dev.quorate.core.layout.TextAttachment;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,10 +29,6 @@ import org.slf4j.LoggerFactory;
 /// accepts messages, several share one, so that a two-second run does not take a minute to report.
 final class LineSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LineSender.class);
-
-    /// A file is recognized by its title, and two files in a thread may share a second.
-    static final DateTimeFormatter FILE_TIME_FORMAT =
-            DateTimeFormatter.ofPattern("HH:mm:ss.SSS 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private static final String NO_FILE_TEXT =
             "I cannot attach this answer's file, because I am not in this conversation. To get the file, ask again in"
@@ -52,6 +44,7 @@ final class LineSender<M> {
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> renderer;
     private final LateDeliveryReporter<M> late;
+    private final FileSender<M> files;
     private final String chat;
     private final DeliveryContext<M> context;
     /// Supplies more metadata to store when an outbox entry is delivered.
@@ -64,7 +57,7 @@ final class LineSender<M> {
     /// The links to cards that waiting answers point to. The chat is asked once for each answer.
     private final Map<Long, Optional<String>> cardLinksByEntry = new HashMap<>();
 
-    /// The first waiting message, once it is posted and while its file is not.
+    /// The first waiting message, once it is posted and while that is not stored.
     private Optional<PostedMessage> alreadySent = Optional.empty();
 
     /// Why the chat refused the first waiting message in its original form.
@@ -88,6 +81,7 @@ final class LineSender<M> {
             ChannelMetadata channelMetadata,
             DeliveryContext<M> context,
             LateDeliveryReporter<M> late,
+            FileSender<M> files,
             Function<OutboxEntry, Map<String, String>> extraMetadata,
             Consumer<List<OutboxEntry>> onDelivered) {
         this.chatCaller = chatCaller;
@@ -95,6 +89,7 @@ final class LineSender<M> {
         renderer = context.rendering();
         chat = context.dialect().name();
         this.late = late;
+        this.files = files;
         this.context = context;
         this.extraMetadata = extraMetadata;
         this.onDelivered = onDelivered;
@@ -107,6 +102,9 @@ final class LineSender<M> {
         if (noticeOf(entry) instanceof Notice.QuorumShown(var run)) {
             return sendPicture(entry, run);
         }
+        if (noticeOf(entry) instanceof Notice.PlanAttached(var card)) {
+            return sendPlan(entry, card);
+        }
         var asker = channelMetadata
                 .originOf(entry.outgoing().place())
                 .filter(_ -> isOutsider
@@ -118,14 +116,25 @@ final class LineSender<M> {
     /// The picture is a file without a message.
     private Instant sendPicture(OutboxEntry entry, RunId run) {
         var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
-        return QuorumPictureSender.drawIfStarted(run, context.auditRecord().entries(run))
-                .flatMap(picture -> {
-                    var title = titleWithTime(noticeOf(entry).text(), entry);
-                    var upload =
-                            new Upload(chatCaller.channel(), thread, picture.fileName(), title, picture.altText(), "");
-                    return upload(entry, upload, FileBody.of(picture.png()));
-                })
-                .orElseGet(() -> markDelivered(List.of(entry), thread));
+        var picture =
+                QuorumPictureSender.drawIfStarted(run, context.auditRecord().entries(run));
+        if (picture.isEmpty()) {
+            return markDelivered(List.of(entry), thread);
+        }
+        files.add(entry, thread, picture.get(), () -> storeDelivery(List.of(entry), thread));
+        return dequeue(List.of(entry));
+    }
+
+    /// A plan that did not fit on its card is in the thread already.
+    private Instant sendPlan(OutboxEntry entry, Card card) {
+        var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
+        var visibility = channelMetadata.visibilityOf(card.run());
+        if (visibility instanceof PlanVisibility.InThread || visibility instanceof PlanVisibility.InMessages) {
+            return markDelivered(List.of(entry), thread);
+        }
+        var file = FullPlanLayout.toAttachment(card);
+        files.add(entry, thread, file, Optional.empty(), () -> storeDelivery(List.of(entry), thread));
+        return dequeue(List.of(entry));
     }
 
     private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
@@ -192,7 +201,9 @@ final class LineSender<M> {
     private Instant sendPublicly(OutboxEntry entry, List<OutboxEntry> first) {
         var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
         var rendered = render(entry);
-        if (alreadySent.isEmpty()) {
+        var announcedKey = "announced/" + entry.number();
+        var announced = rendered.file().flatMap(_ -> channelMetadata.get(announcedKey));
+        if (alreadySent.isEmpty() && announced.isEmpty()) {
             var mayShare = rendered.file().isEmpty() && !isSummary(entry);
             var until = refused.isPresent()
                     ? postFallback(entry, thread)
@@ -202,10 +213,13 @@ final class LineSender<M> {
             }
         }
         if (rendered.file().isPresent() && refused.isEmpty()) {
-            var until = uploadFile(entry, rendered.file().get(), thread);
-            if (until.isPresent()) {
-                return until.get();
-            }
+            // The entry stays in the outbox for its file, so a restart must know that its message is posted.
+            var id = announced.orElseGet(() -> alreadySent.orElseThrow().id());
+            channelMetadata.store(Map.of(announcedKey, id));
+            var announcement = Optional.of(new FileSender.Announcement<>(id, rendered.message()));
+            var root = thread.or(() -> Optional.of(id));
+            files.add(entry, root, rendered.file().get(), announcement, () -> storeDelivery(List.of(entry), thread));
+            return dequeue(List.of(entry));
         }
         var carried = alreadySent.map(sent -> sent.key().with()).orElse(List.of());
         var delivered = first.stream().filter(one -> one.number() == entry.number() || carried.contains(one.number()));
@@ -255,6 +269,7 @@ final class LineSender<M> {
         if (notice.audience() == Notice.Audience.ASKER
                 || notice instanceof Notice.AlreadyAsked
                 || notice instanceof Notice.QuorumShown
+                || notice instanceof Notice.PlanAttached
                 || isSummary(entry)
                 || !channelMetadata.threadFor(entry.outgoing().place(), notice).equals(thread)) {
             return Optional.empty();
@@ -266,37 +281,6 @@ final class LineSender<M> {
     /// The end of a run is a message of its own: people link to it and copy it.
     private static boolean isSummary(OutboxEntry entry) {
         return noticeOf(entry) instanceof Notice.RunChanged run && run.state().isOver();
-    }
-
-    /// Uploads the entry's file. Returns empty if there is nothing left to wait for. All later lines wait for it, so
-    /// it is given up in a chat that takes no files.
-    private Optional<Instant> uploadFile(OutboxEntry entry, TextAttachment file, Optional<String> thread) {
-        var root = thread.or(() -> alreadySent.map(PostedMessage::id));
-        var upload =
-                new Upload(chatCaller.channel(), root, file.fileName(), titleWithTime(file.title(), entry), "", "");
-        return upload(entry, upload, FileBody.of(file.text()));
-    }
-
-    private static String titleWithTime(String title, OutboxEntry entry) {
-        return title + ", " + FILE_TIME_FORMAT.format(entry.at());
-    }
-
-    private Optional<Instant> upload(OutboxEntry entry, Upload file, FileBody body) {
-        var key = MessageKey.of(entry.number(), "file");
-        return switch (chatCaller.upload(file, body, key, entry.at())) {
-            case Result.Done<String> _ -> Optional.empty();
-            case Result.Later<String> _
-            when chatCaller.areUploadsBlocked() -> {
-                LOG.error("{} takes no files; outbox entry {} goes without {}", chat, entry.number(), file.fileName());
-                yield Optional.empty();
-            }
-            case Result.Later<String>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
-            case Result.Refused<String> no -> {
-                LOG.error(
-                        "{} refused file {} of outbox entry {}: {}", chat, file.fileName(), entry.number(), no.error());
-                yield Optional.empty();
-            }
-        };
     }
 
     /// Posts a refused entry as a plain sentence. If that is refused too, the entry is dropped so that it does not
@@ -333,13 +317,21 @@ final class LineSender<M> {
     }
 
     private Instant markDelivered(List<OutboxEntry> entries, Optional<String> thread) {
+        storeDelivery(entries, thread);
+        return dequeue(entries);
+    }
+
+    private void storeDelivery(List<OutboxEntry> entries, Optional<String> thread) {
         var metadata = new HashMap<String, String>();
         entries.forEach(entry -> {
             metadata.putAll(extraMetadata.apply(entry));
             metadata.putAll(late.noteIfLate(entry.at(), entry.number(), thread));
         });
+        channelMetadata.markDelivered(entries.stream().map(OutboxEntry::number).toList(), metadata);
+    }
+
+    private Instant dequeue(List<OutboxEntry> entries) {
         var numbers = entries.stream().map(OutboxEntry::number).toList();
-        channelMetadata.markDelivered(numbers, metadata);
         alreadySent = Optional.empty();
         refused = Optional.empty();
         sendUnbatched = false;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one message that shows the last lines of a journal while its step runs, and head and tail when it is over.
+/// The one message that shows the last lines of a journal while its step runs, and an excerpt when it is over.
 record LiveLogSender<M>(
         ChatCaller<M> sender, ChannelMetadata threads, ChatRenderer<M> rendering, LateDeliveryReporter<M> late) {
     private static final Logger LOG = LoggerFactory.getLogger(LiveLogSender.class);
@@ -19,25 +19,27 @@ record LiveLogSender<M>(
     /// This many edits are reserved for the cards.
     private static final int EDITS_KEPT_FOR_CARDS = 3;
 
-    /// Updates the log of a step that runs.
+    /// Posts or updates the message of a log. Returns the time of the next turn: never if there is nothing to do.
     Instant sendNext(PendingHostLog log) {
-        if (log.isShown || log.isFinished) {
+        if (log.isFinished || isTooLateToStart(log)) {
+            return NextTurn.NEVER;
+        }
+        if (log.hasStepEnded()) {
+            return showFinalExcerpt(log);
+        }
+        if (log.isShown) {
             return NextTurn.NEVER;
         }
         if (log.nextEditAt.isAfter(sender.now())) {
             return log.nextEditAt;
         }
-        if (isTooLateToStart(log)) {
-            return NextTurn.NEVER;
-        }
         return postOrEdit(
                 log, rendering.renderLiveLog(log.source(), log.lastLines(), log.lineCount()), EDITS_KEPT_FOR_CARDS);
     }
 
-    /// Gives the message its final content.
-    Instant showFinalExcerpt(PendingHostLog log, M excerpt) {
+    private Instant showFinalExcerpt(PendingHostLog log) {
         log.isShown = false;
-        var turn = postOrEdit(log, excerpt, 1);
+        var turn = postOrEdit(log, rendering.renderExcerpt(log.source(), log.excerptLines(), log.lineCount()), 1);
         log.isFinished |= log.isShown;
         return turn;
     }
@@ -56,7 +58,8 @@ record LiveLogSender<M>(
         var thread = threads.threadRoot(log.source().run());
         var key = MessageKey.of(log.firstEntry(), "tail");
         return tail.isPresent()
-                ? afterEdit(log, sender.update(tail.get(), () -> message, reserve, log.lastEntryTime()))
+                ? afterEdit(
+                        log, sender.update(tail.get(), new Edit.LiveJournal<>(message), reserve, log.lastEntryTime()))
                 : afterPost(log, sender.post(thread, false, () -> message, key, log.firstEntryTime()));
     }
 

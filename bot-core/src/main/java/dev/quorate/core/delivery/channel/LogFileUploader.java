@@ -35,7 +35,6 @@ final class LogFileUploader<M> {
             List<PendingHostLog> logs,
             LogFileRange extent,
             Optional<M> message,
-            M excerpt,
             Optional<LogFileContent> text,
             TextAttachment document) {
         PendingHostLog first() {
@@ -85,11 +84,16 @@ final class LogFileUploader<M> {
         if (file.message().isPresent()) {
             return announceLateLogs(file, file.message().get()).orElseGet(() -> upload(file, onDelivered));
         }
-        var log = file.first();
-        if (!log.isFinished && !liveLog.isTooLateToStart(log)) {
-            return liveLog.showFinalExcerpt(log, file.excerpt());
-        }
         return upload(file, onDelivered);
+    }
+
+    /// Posts the message for a run's late journals, and leaves their file for later. Returns empty if none is due.
+    Optional<Instant> announceLateLogs(List<PendingHostLog> finishedOfRun) {
+        if (currentUpload.isEmpty()) {
+            currentUpload = Optional.of(prepareNextFile(finishedOfRun));
+        }
+        var file = currentUpload.get();
+        return file.message().flatMap(message -> announceLateLogs(file, message));
     }
 
     /// Picks the next file. An upload interrupted by a restart goes first: only it can already be in the chat.
@@ -153,7 +157,6 @@ final class LogFileUploader<M> {
                 List.of(log),
                 range,
                 Optional.empty(),
-                renderer.renderExcerpt(log.source(), log.excerptLines(), log.lineCount()),
                 Optional.of(text),
                 renderer.describeLogFile(log.source(), log.lineCount(), text.sha256()));
     }
@@ -164,7 +167,7 @@ final class LogFileUploader<M> {
         var rendered = renderer.renderLateLogs(output);
         var message = rendered.message();
         var document = rendered.file().orElseThrow();
-        return new PendingUpload<>(logs, range, Optional.of(message), message, Optional.empty(), document);
+        return new PendingUpload<>(logs, range, Optional.of(message), Optional.empty(), document);
     }
 
     /// Posts the message for late journals. Returns empty if it is posted or never will be.
@@ -196,7 +199,7 @@ final class LogFileUploader<M> {
         var name = file.document().fileName();
         var first = file.extent().first();
         var title = file.document().title() + ", from "
-                + LineSender.FILE_TIME_FORMAT.format(file.first().firstEntryTime());
+                + FileSender.TITLE_TIME_FORMAT.format(file.first().firstEntryTime());
         var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
         var key = MessageKey.of(first, "log");
         return switch (chatCaller.upload(upload, file.body(), key, file.first().firstEntryTime())) {
@@ -215,9 +218,6 @@ final class LogFileUploader<M> {
         var thread = channelMetadata.threadRoot(file.run());
         for (var log : file.logs()) {
             metadata.putAll(late.noteIfLate(log.lastEntryTime(), log.lastEntry(), thread));
-            if (liveLog.hasMessage(log)) {
-                metadata.put("tail/" + log.name(), "");
-            }
         }
         metadata.put("file/" + file.run(), "");
         channelMetadata.markDelivered(

@@ -56,9 +56,9 @@ final class PendingHostLog {
         lastEntryTime = first.at();
     }
 
+    /// Each host and each attempt at a step has a name of its own, so that no journal replaces another's message.
     String name() {
-        var mark = source.mark();
-        return source.run() + "/" + (mark.isUndo() ? "-" : "") + mark.step();
+        return source.run() + "/" + firstEntry() + "/" + source.host();
     }
 
     Notice.HostLines source() {

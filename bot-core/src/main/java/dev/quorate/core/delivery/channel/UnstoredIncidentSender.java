@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /// Sends those of the watch's messages to a channel that the outbox could not take. The channel's own sender
 /// pauses meanwhile, because it cannot store what it has sent.
-public final class UnstoredIncidentSender<M> implements IncidentSender.MessageIds {
+public final class UnstoredIncidentSender<M> implements IncidentSender.Memory {
     private static final Logger LOG = LoggerFactory.getLogger(UnstoredIncidentSender.class);
 
     /// Bounds what can arrive during one call: several messages for each cluster of the largest configuration.
@@ -25,16 +24,18 @@ public final class UnstoredIncidentSender<M> implements IncidentSender.MessageId
     private record QueuedIncident(Place place, Notice.Incident incident) {}
 
     private final Queue<QueuedIncident> newIncidents = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
-    private final Map<String, String> postedMessageIds = new HashMap<>();
+    private final Map<String, AlarmThread> threads = new HashMap<>();
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final IncidentSender<M> incidents;
+    private final FileSender<M> files;
     private long lastEntryNumber;
 
     public UnstoredIncidentSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
         channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
-        incidents = new IncidentSender<>(chatCaller, this, context.rendering());
+        files = new FileSender<>(chatCaller, context);
+        incidents = new IncidentSender<>(chatCaller, this, files, context.rendering());
     }
 
     public void add(Place place, Notice.Incident incident) {
@@ -52,25 +53,24 @@ public final class UnstoredIncidentSender<M> implements IncidentSender.MessageId
             var outgoing = new Outbox.Outgoing(next.place(), next.incident());
             incidents.add(new Outbox.OutboxEntry(lastEntryNumber, chatCaller.wallTime(), outgoing), next.incident());
         }
-        return chatCaller.now().isBefore(chatCaller.pausedUntil()) ? chatCaller.pausedUntil() : incidents.sendNext();
+        return chatCaller.runFirstReady(
+                List.of(() -> incidents.postNext(Long.MAX_VALUE), incidents::editNext, files::sendNext));
     }
 
     @Override
-    public Optional<String> findIncidentMessage(String id) {
+    public AlarmThread findAlarmThread(String alarm) {
         try {
-            return Optional.ofNullable(postedMessageIds.get(id))
-                    .or(() -> channelMetadata.findIncidentMessage(id))
-                    .filter(message -> !message.isEmpty());
+            return threads.computeIfAbsent(alarm, channelMetadata::findAlarmThread);
         } catch (AuditRecord.StoreException _) {
-            return Optional.empty();
+            return AlarmThread.EMPTY;
         }
     }
 
     @Override
-    public void markIncidentsShown(List<Long> entries, Map<String, String> messages) {
-        postedMessageIds.putAll(messages);
+    public void storeAlarmThread(String alarm, AlarmThread thread, List<Long> delivered) {
+        threads.put(alarm, thread);
         try {
-            channelMetadata.markIncidentsShown(List.of(), postedMessageIds);
+            channelMetadata.storeAlarmThread(alarm, thread, List.of());
         } catch (AuditRecord.StoreException e) {
             LOG.debug("the next bot will not know this message", e);
         }

@@ -8,7 +8,7 @@ import java.time.Instant;
 final class UploadBackoff {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-    /// The pause doubles this often, up to 64 s. An upload that hangs holds up the channel until its deadline.
+    /// The pause doubles this often, up to 64 s.
     private static final int MAX_DOUBLINGS = 6;
 
     private static final int FAILURES_TO_BLOCK = 4;
@@ -20,10 +20,8 @@ final class UploadBackoff {
         return pausedUntil;
     }
 
-    /// Returns when to try again.
-    Instant onFailure(Instant now) {
+    void onFailure(Instant now) {
         pausedUntil = now.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(failures++, MAX_DOUBLINGS)));
-        return pausedUntil;
     }
 
     void resetFailures() {

@@ -10,6 +10,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunId;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -20,6 +22,7 @@ import java.util.function.UnaryOperator;
 /// - `remembering`: adds the cluster's past to an observation, after it has checked that the history goes on
 /// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every observation, and never waits
 /// - `runs`: the open plans of a cluster
+/// - `runEntries`: the events of a run
 /// - `planned`: what its run explains at this moment
 /// - `planners`: tell which advice would be refused
 /// - `rooms`: takes a notice for a place
@@ -27,6 +30,7 @@ public record WatchEnvironment(
         UnaryOperator<ClusterState> remembering,
         Function<ClusterName, SnapshotScheduleState> schedules,
         Function<ClusterName, List<OpenRun>> runs,
+        Function<RunId, List<RunEntry>> runEntries,
         Function<ClusterName, ExpectedDisruption> planned,
         Function<Inventory, Planner> planners,
         BiConsumer<Place, Notice.Incident> rooms,

@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient;
 import dev.quorate.core.delivery.VirtualDispatcher;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.IncidentTurn;
+import dev.quorate.core.notice.IncidentTurn.Kind;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.Notice.Incident.Stage;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,51 +24,153 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class IncidentSenderTest {
 
     private static final Place ROOM = new Place("chat:C00000001", "");
+    private static final String ALARM = "prod/members/1";
 
     private final VirtualDispatcher post = new VirtualDispatcher();
+    private final Instant start = post.clock.now();
 
-    private void tells(int second, Notice.Incident.Stage stage, String text) {
-        var report = Report.of(List.of(Report.Row.headline(text)));
+    private void tells(int second, Kind kind, Stage stage, String text) {
+        var report = Report.of(List.of(Report.Row.headline(text), Report.Row.quote("evidence of " + text)))
+                .attaching(new Report.Attachment("timeline.md", "Timeline", "all of it"));
+        var turn = new IncidentTurn(ALARM, text, kind, start.plusSeconds(second), text, text);
         post.at(
                 Duration.ofSeconds(second),
                 ROOM,
-                new Notice.Incident("prod/members/1", "prod", stage, report, List.of()));
+                new Notice.Incident(ALARM, "prod", stage, report, List.of(), Optional.of(turn)));
     }
 
-    private List<String> standing() {
-        return post.chat.standing().stream().map(message -> message.text()).toList();
+    private void tellsANight() {
+        tells(0, Kind.ALARM, Stage.BEGUN, "down");
+        tells(100, Kind.NEWS, Stage.BEGUN, "no quorum");
+        tells(200, Kind.NOTE, Stage.CHANGED, "taken");
+        tells(300, Kind.DETAIL, Stage.CHANGED, "quorum again");
+        tells(400, Kind.NEWS, Stage.OVER, "over");
+        tells(400, Kind.FILE, Stage.OVER, "over");
+    }
+
+    private List<ScriptedClient.Standing> inChannel() {
+        return post.chat.standing().stream()
+                .filter(message -> message.thread.isEmpty())
+                .toList();
+    }
+
+    private List<String> firstLinesInThread() {
+        return post.chat.standing().stream()
+                .filter(message -> message.thread.equals(Optional.of(inChannel().getFirst().ts)))
+                .map(message -> message.texts.getFirst().lines().findFirst().orElseThrow())
+                .toList();
     }
 
     @ParameterizedTest
     @EnumSource(ScriptedClient.Fate.class)
-    void it_is_one_message_whatever_happens_to_its_post(ScriptedClient.Fate fate) {
-        var calls = new AtomicInteger();
-        post.chat.script(_ -> calls.getAndIncrement() == 0 ? fate : ScriptedClient.Fate.WELL);
-        tells(0, Notice.Incident.Stage.BEGUN, "down");
-        tells(1, Notice.Incident.Stage.BEGUN, "down");
-        tells(2, Notice.Incident.Stage.CHANGED, "being repaired");
-        post.run(Duration.ofMinutes(2));
-        assertThat(standing()).singleElement().asString().contains("being repaired");
+    void each_turn_is_one_message_whatever_happens_to_any_call(ScriptedClient.Fate fate) {
+        for (var failing = 0; failing < 13; failing++) {
+            var night = new IncidentSenderTest();
+            var calls = new AtomicInteger(failing);
+            night.post.chat.script(_ -> calls.getAndDecrement() == 0 ? fate : ScriptedClient.Fate.WELL);
+            night.tellsANight();
+            night.post.run(Duration.ofMinutes(20));
+            night.hasTheWholeNight();
+        }
+    }
 
-        post.restart();
-        tells(200, Notice.Incident.Stage.OVER, "over");
-        post.run(Duration.ofMinutes(5));
-        assertThat(standing()).singleElement().asString().contains("over");
+    private void hasTheWholeNight() {
+        assertThat(inChannel())
+                .map(ScriptedClient.Standing::text)
+                .satisfiesExactly(
+                        alarm -> assertThat(alarm)
+                                .startsWith("02:18:20 UTC over")
+                                .contains("outdated", "evidence of down"),
+                        worse -> assertThat(worse)
+                                .contains("outdated", "02:13:20 UTC no quorum", "evidence of no quorum"),
+                        end -> assertThat(end).startsWith("02:18:20 UTC over").doesNotContain("outdated"));
+        assertThat(firstLinesInThread())
+                .containsExactly(
+                        "02:13:20 UTC no quorum",
+                        "02:15:00 UTC taken",
+                        "02:16:40 UTC quorum again",
+                        "02:18:20 UTC over",
+                        "file timeline.md");
+        assertThat(post.chat.standing())
+                .allSatisfy(
+                        message -> assertThat(message.texts).allMatch(text -> text.endsWith(message.texts.getFirst())));
         assertThat(post.outbox.pending("chat", 0, 10)).isEmpty();
     }
 
     @Test
-    void a_chat_that_was_away_gets_no_alarm_for_what_is_over() {
-        post.chat.script(_ -> ScriptedClient.Fate.UNREACHED);
-        tells(0, Notice.Incident.Stage.BEGUN, "down");
-        tells(60, Notice.Incident.Stage.OVER, "over");
+    void a_turn_that_a_crashed_watch_tells_again_is_posted_once() {
+        tells(0, Kind.ALARM, Stage.BEGUN, "down");
+        tells(10, Kind.ALARM, Stage.BEGUN, "down");
+        tells(20, Kind.NEWS, Stage.BEGUN, "no quorum");
+        tells(30, Kind.NEWS, Stage.BEGUN, "no quorum");
         post.run(Duration.ofMinutes(2));
-        post.chat.script(_ -> ScriptedClient.Fate.WELL);
-        post.run(Duration.ofMinutes(10));
 
-        assertThat(post.chat.standing())
+        assertThat(inChannel()).hasSize(2);
+    }
+
+    @Test
+    void a_chat_that_was_away_gets_one_account_and_no_alarm_for_what_is_over() {
+        post.chat.script(_ -> ScriptedClient.Fate.UNREACHED);
+        tellsANight();
+        post.run(Duration.ofMinutes(8));
+        post.chat.script(_ -> ScriptedClient.Fate.WELL);
+        post.run(Duration.ofMinutes(20));
+
+        assertThat(inChannel())
                 .singleElement()
-                .satisfies(message ->
-                        assertThat(message.texts).singleElement().asString().contains("over"));
+                .satisfies(message -> assertThat(message.texts)
+                        .singleElement()
+                        .asString()
+                        .startsWith("02:18:20 UTC over")
+                        .containsSubsequence("02:11:40 UTC down", "02:13:20 UTC no quorum", "taken", "quorum again"));
+        assertThat(firstLinesInThread()).containsExactly("file timeline.md");
+        assertThat(post.outbox.pending("chat", 0, 10)).isEmpty();
+    }
+
+    @Test
+    void a_refused_edit_leaves_the_alarm_as_it_is_and_holds_up_no_turn() {
+        post.chat.refuse("follows", new Result.Refused<>("blocked", "", Result.Scope.UNCLEAR));
+        tellsANight();
+        post.run(Duration.ofMinutes(20));
+
+        assertThat(inChannel())
+                .hasSize(3)
+                .allSatisfy(message -> assertThat(message.texts).hasSize(1));
+        assertThat(post.outbox.pending("chat", 0, 10)).isEmpty();
+    }
+
+    @Test
+    void after_somebody_has_deleted_the_alarm_the_next_turn_begins_a_thread() {
+        tells(0, Kind.ALARM, Stage.BEGUN, "down");
+        post.run(Duration.ofSeconds(5));
+        post.chat.standing().clear();
+        tells(10, Kind.STATE, Stage.CHANGED, "down, and taken");
+        tells(20, Kind.DETAIL, Stage.CHANGED, "another cause");
+        post.run(Duration.ofMinutes(2));
+
+        assertThat(inChannel())
+                .singleElement()
+                .extracting(ScriptedClient.Standing::text)
+                .asString()
+                .contains("another cause");
+    }
+
+    @Test
+    void an_alarm_of_an_earlier_release_is_edited_only_once_its_text_is_known() {
+        post.at(Duration.ZERO, ROOM, new Notice.Answered("the old alarm"));
+        post.run(Duration.ofSeconds(5));
+        var old = inChannel().getFirst();
+        post.outbox.markDelivered("chat", List.of(), Map.of("incident/C00000001/" + ALARM, "C00000001 " + old.ts));
+        var report = Report.of(List.of(Report.Row.headline("left in the outbox")));
+        post.at(Duration.ofSeconds(10), ROOM, new Notice.Incident(ALARM, "prod", Stage.CHANGED, report, List.of()));
+        post.run(Duration.ofSeconds(20));
+        assertThat(old.texts).hasSize(1);
+        assertThat(firstLinesInThread()).containsExactly("02:11:50 UTC left in the outbox");
+
+        tells(30, Kind.ALARM, Stage.CHANGED, "the old alarm");
+        tells(40, Kind.NEWS, Stage.OVER, "over");
+        post.run(Duration.ofMinutes(2));
+        assertThat(old.text()).startsWith("02:12:20 UTC over").contains("the old alarm");
+        assertThat(inChannel()).hasSize(2);
     }
 }

@@ -51,20 +51,20 @@ final class QuorumPictureSenderTest {
     }
 
     @Test
-    void the_summary_of_a_quick_run_comes_after_its_journal_and_its_picture() {
+    void the_summary_of_a_quick_run_comes_after_its_excerpt_and_before_the_files() {
         var post = new VirtualDispatcher();
         quickRun(post);
         post.run(Duration.ofMinutes(5));
-        assertThat(texts(post)).endsWith("excerpt of step 1, 1 lines", "file run-1-1.log", "picture", "line done");
+        assertThat(texts(post)).endsWith("excerpt of step 1, 1 lines", "line done", "file run-1-1.log", "picture");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"TOO_FAST", "UNREACHED", "BROKEN_BEFORE"})
-    void the_summary_waits_ten_seconds_at_most_for_a_chat_that_takes_no_files(Fate upload) {
+    void the_summary_does_not_wait_for_a_chat_that_takes_no_files(Fate upload) {
         var post = new VirtualDispatcher();
         quickRun(post);
         post.chat.script(method -> method.equals("upload") ? upload : Fate.WELL);
-        post.run(Duration.ofSeconds(12));
+        post.run(Duration.ofSeconds(3));
         assertThat(texts(post)).endsWith("line done");
 
         post.chat.script(_ -> Fate.WELL);
@@ -74,7 +74,7 @@ final class QuorumPictureSenderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {14, 60, 600})
-    void after_an_outage_the_gap_is_explained_once_and_the_result_comes_last(int seconds) {
+    void after_an_outage_the_gap_is_explained_once_and_only_files_follow_the_result(int seconds) {
         var post = new VirtualDispatcher();
         quickRun(post);
         var from = post.clock.now().plusMillis(900);
@@ -84,14 +84,16 @@ final class QuorumPictureSenderTest {
 
         post.run(Duration.ofMinutes(20));
 
-        assertThat(texts(post)).endsWith("picture", "line done");
+        assertThat(texts(post).stream().dropWhile(text -> !text.equals("line done")))
+                .map(text -> text.split(" ", -1)[0])
+                .containsExactly("line", "file", "picture");
         assertThat(texts(post))
                 .filteredOn(text -> text.startsWith("I could not reach Chat"))
                 .hasSize(1);
     }
 
     @Test
-    void a_crash_between_the_picture_and_the_summary_doubles_neither() {
+    void a_crash_after_the_picture_doubles_nothing() {
         var post = new VirtualDispatcher();
         quickRun(post);
         var uploads = new int[1];

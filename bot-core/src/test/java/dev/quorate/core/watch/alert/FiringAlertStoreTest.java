@@ -33,6 +33,7 @@ final class FiringAlertStoreTest {
                         seen -> seen,
                         _ -> SnapshotScheduleState.UNKNOWN,
                         _ -> List.of(),
+                        _ -> List.of(),
                         _ -> ExpectedDisruption.NONE,
                         _ -> Planner.NONE,
                         (_, _) -> {},

@@ -86,6 +86,7 @@ final class PollSchedulerTest {
                 seen -> seen,
                 _ -> SnapshotScheduleState.UNKNOWN,
                 _ -> List.of(),
+                _ -> List.of(),
                 _ -> ExpectedDisruption.NONE,
                 _ -> Planner.NONE,
                 (_, _) -> {},

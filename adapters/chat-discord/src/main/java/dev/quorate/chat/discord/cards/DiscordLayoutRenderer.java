@@ -45,7 +45,8 @@ final class DiscordLayoutRenderer {
         var budgets = DiscordLimits.layoutBudgets();
         for (var sizeLimits : budgets) {
             var some = layoutFor.apply(sizeLimits);
-            var text = DiscordMarkdown.of(some.lines(), Integer.MAX_VALUE).length();
+            var text = DiscordMarkdown.of(some.lines(), Integer.MAX_VALUE).length()
+                    + mentionText(usersToMention(some)).length();
             if (text <= DiscordLimits.CONTENT_CHARS
                     && text + DiscordMarkdown.codeBlock(some.columns()).length() <= DiscordLimits.COMPONENT_CHARS) {
                 return render(some, silent);

@@ -43,7 +43,11 @@ final class ThreadTest {
     @Test
     void every_kind_of_notice_is_told_in_a_golden_file() {
         var told = new HashSet<Class<?>>(Set.of(
-                Notice.CardShown.class, Notice.PlanPreviewed.class, Notice.Abridged.class, Notice.QuorumShown.class));
+                Notice.CardShown.class,
+                Notice.PlanPreviewed.class,
+                Notice.Abridged.class,
+                Notice.QuorumShown.class,
+                Notice.PlanAttached.class));
         notices().forEach(notice -> told.add(notice.getClass()));
         assertThat(told).containsExactlyInAnyOrder(Notice.class.getPermittedSubclasses());
     }

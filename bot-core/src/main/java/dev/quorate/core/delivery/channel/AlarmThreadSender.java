@@ -1,0 +1,306 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.delivery.channel.AlarmThread.PostedReport;
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.TextAttachment;
+import dev.quorate.core.notice.IncidentTurn.Kind;
+import dev.quorate.core.notice.Notice;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends the turns of one incident to one channel.
+///
+/// 1. Each turn is posted as a new message. Turns that have piled up are posted as one account, so that a chat that
+///    was away gets no alarm for what is over.
+/// 2. The earlier reports are marked as outdated, and the alarm gets the present state on top.
+///
+/// The latest turn stays in the outbox until its edits are made, so a restart repeats those.
+final class AlarmThreadSender<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(AlarmThreadSender.class);
+
+    /// Turns that have waited longer than this share a message.
+    private static final Duration MISSED_AFTER = Duration.ofSeconds(30);
+
+    private final String alarm;
+    private final ChatCaller<M> chatCaller;
+    private final IncidentSender.Memory memory;
+    private final FileSender<M> files;
+    private final ChatRenderer<M> renderer;
+    private final List<PendingTurn> unposted = new ArrayList<>();
+
+    /// The latest turn with a state, once it is posted and while its edits are not made.
+    private Optional<PendingTurn> latest = Optional.empty();
+
+    /// Why the chat has refused the next message as it is.
+    private Optional<Result.Scope> refusal = Optional.empty();
+
+    AlarmThreadSender(
+            String alarm,
+            ChatCaller<M> chatCaller,
+            IncidentSender.Memory memory,
+            FileSender<M> files,
+            ChatRenderer<M> renderer) {
+        this.alarm = alarm;
+        this.chatCaller = chatCaller;
+        this.memory = memory;
+        this.files = files;
+        this.renderer = renderer;
+    }
+
+    void add(PendingTurn turn) {
+        unposted.add(turn);
+    }
+
+    boolean isEmpty() {
+        return unposted.isEmpty() && latest.isEmpty();
+    }
+
+    long firstUnposted() {
+        return unposted.isEmpty() ? Long.MAX_VALUE : unposted.getFirst().entry().number();
+    }
+
+    /// Returns the time of the next turn.
+    Instant postNext() {
+        var thread = memory.findAlarmThread(alarm);
+        var first = unposted.getFirst();
+        if (first.kind() == Kind.FILE) {
+            var file = first.notice().report().file().orElseThrow();
+            attach(first, thread, new TextAttachment(file.name(), file.title(), file.text() + "\n"), List.of(first));
+            unposted.removeFirst();
+            return chatCaller.now();
+        }
+        if (first.kind() == Kind.ALARM && thread.root().isPresent()) {
+            return settle(List.of(first), adopt(first, thread));
+        }
+        return first.isMessage() && !first.turn().id().equals(thread.lastTurn())
+                ? post(chooseBatch(), thread)
+                : settle(List.of(first), thread);
+    }
+
+    /// The watch repeats an alarm of 0.7.0, so that its message can be edited without a loss.
+    private static AlarmThread adopt(PendingTurn first, AlarmThread thread) {
+        var root = thread.reports().getFirst();
+        if (root.isKnown()) {
+            return thread;
+        }
+        var reports = new ArrayList<>(thread.reports());
+        reports.set(0, toPosted(root.message(), first, first.notice()));
+        return thread.withReports(reports);
+    }
+
+    private List<PendingTurn> chooseBatch() {
+        var turns = unposted.stream().filter(turn -> turn.kind() != Kind.FILE).toList();
+        var first = turns.getFirst();
+        var hasWaited = chatCaller.wallTime().isAfter(first.entry().at().plus(MISSED_AFTER));
+        var isOverAlready = turns.getLast().isOver() && first.kind().isReport() && !first.isOver();
+        return hasWaited || isOverAlready ? turns : List.of(first);
+    }
+
+    private Instant post(List<PendingTurn> batch, AlarmThread thread) {
+        var first = batch.getFirst().entry();
+        var last = batch.getLast().entry().number();
+        var isInChannel = refusal.isPresent()
+                || batch.stream().anyMatch(turn -> turn.kind().isInChannel());
+        var key = new MessageKey(
+                first.number(),
+                last == first.number() ? List.of() : List.of(last),
+                refusal.isPresent() ? "plain" : "turn");
+        Supplier<M> message =
+                () -> renderer.renderNotice(compose(batch, thread)).message();
+        return switch (chatCaller.post(
+                isInChannel ? Optional.empty() : thread.root(), false, message, key, first.at())) {
+            case Result.Done<PostedMessage>(var sent) -> {
+                // A message that was found by reading back may be older than the latest turns.
+                var upTo = sent.key().with().stream().findFirst().orElse(first.number());
+                var told = unposted.stream()
+                        .filter(turn -> turn.kind() != Kind.FILE && turn.entry().number() <= upTo)
+                        .toList();
+                yield isInChannel ? postSummary(told, thread, sent.id()) : onPosted(told, thread, sent.id());
+            }
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
+            case Result.Refused<PostedMessage> no -> onRefused(batch, thread, no);
+        };
+    }
+
+    /// The newest report of the batch is the message. It mentions nobody for a fault that is over, unless they were
+    /// called in this channel.
+    private Notice.Incident compose(List<PendingTurn> batch, AlarmThread thread) {
+        var main = findMain(batch);
+        var missed = batch.stream()
+                .filter(turn -> turn.isMessage() && !turn.equals(main))
+                .toList();
+        var isOver = batch.getLast().isOver();
+        var calls = batch.stream()
+                .filter(turn -> turn.isMessage() && turn.isOver() == isOver && (!isOver || thread.hasCalled()))
+                .flatMap(turn -> turn.notice().calls().stream())
+                .distinct()
+                .toList();
+        var notice = main.notice();
+        var report = main.toReport(missed, findBeginning(batch, thread));
+        var whole = new Notice.Incident(notice.id(), notice.cluster(), notice.stage(), report, calls);
+        return refusal.filter(scope -> scope != Result.Scope.THREAD).isPresent() ? whole.headlineOnly() : whole;
+    }
+
+    private static PendingTurn findMain(List<PendingTurn> batch) {
+        return batch.reversed().stream()
+                .filter(turn -> turn.kind().isReport())
+                .findFirst()
+                .orElse(batch.getFirst());
+    }
+
+    private static Instant findBeginning(List<PendingTurn> batch, AlarmThread thread) {
+        return thread.reports().stream()
+                .filter(PostedReport::isKnown)
+                .map(PostedReport::at)
+                .findFirst()
+                .orElse(batch.getFirst().turn().at());
+    }
+
+    /// The thread has every turn, also one that was posted in the channel.
+    private Instant postSummary(List<PendingTurn> batch, AlarmThread thread, String message) {
+        if (thread.root().isPresent() && refusal.isEmpty()) {
+            var first = batch.getFirst().entry();
+            var line = Line.fromProse(findMain(batch).summaryWithTime(findBeginning(batch, thread)));
+            var key = MessageKey.of(first.number(), "summary");
+            if (chatCaller.post(thread.root(), false, () -> renderer.renderText(line), key, first.at())
+                    instanceof Result.Later<PostedMessage>(var pause)) {
+                return chatCaller.timeAfter(pause);
+            }
+        }
+        return onPosted(batch, thread, message);
+    }
+
+    private Instant onPosted(List<PendingTurn> batch, AlarmThread thread, String message) {
+        var main = findMain(batch);
+        var posted = compose(batch, thread);
+        var reports = new ArrayList<>(thread.reports());
+        if (main.kind().isReport()) {
+            reports.add(toPosted(message, main, posted));
+        }
+        var lastTurn = findLastWithState(batch).map(turn -> turn.turn().id()).orElse(thread.lastTurn());
+        var after = thread.withReports(reports).withLastTurn(lastTurn);
+        var next = settle(batch, after);
+        renderer.renderNotice(posted).file().ifPresent(uncut -> attach(main, after, uncut, List.of()));
+        return next;
+    }
+
+    private static PostedReport toPosted(String message, PendingTurn turn, Notice.Incident posted) {
+        var report = Report.of(posted.report().rows()).offering(posted.report().buttons());
+        var unedited = describeEdit(turn.turn().state(), false, report.buttons());
+        return new PostedReport(message, turn.turn().at(), report, posted.calls(), unedited);
+    }
+
+    private void attach(PendingTurn turn, AlarmThread thread, TextAttachment file, List<PendingTurn> delivered) {
+        Runnable onEnd = () -> memory.storeAlarmThread(alarm, memory.findAlarmThread(alarm), numbersOf(delivered));
+        files.add(turn.entry(), thread.root(), file, Optional.empty(), onEnd);
+    }
+
+    private Instant onRefused(List<PendingTurn> batch, AlarmThread thread, Result.Refused<?> no) {
+        LOG.error("a message of the watch was refused: {}. {}", no.error(), no.whatToDo());
+        if (refusal.isEmpty()) {
+            refusal = Optional.of(no.reach());
+            return chatCaller.now();
+        }
+        return chatCaller.retryTimeIfUnclear(no, batch.getFirst().entry().at()).orElseGet(() -> settle(batch, thread));
+    }
+
+    /// Takes the batch out of the outbox, except for the turn whose state is still to be shown.
+    private Instant settle(List<PendingTurn> batch, AlarmThread thread) {
+        var newest = findLastWithState(batch).or(() -> latest);
+        var delivered = Stream.concat(latest.stream(), batch.stream())
+                .filter(turn -> !newest.equals(Optional.of(turn)))
+                .toList();
+        memory.storeAlarmThread(alarm, thread, numbersOf(delivered));
+        unposted.removeAll(new HashSet<>(batch));
+        latest = newest;
+        refusal = Optional.empty();
+        return chatCaller.now();
+    }
+
+    private static Optional<PendingTurn> findLastWithState(List<PendingTurn> batch) {
+        return batch.reversed().stream()
+                .filter(turn -> turn.kind() != Kind.NOTE)
+                .findFirst();
+    }
+
+    private static List<Long> numbersOf(List<PendingTurn> turns) {
+        return turns.stream().map(turn -> turn.entry().number()).toList();
+    }
+
+    /// Returns the time of the next turn.
+    Instant editNext() {
+        if (latest.isEmpty() || !unposted.isEmpty()) {
+            return NextTurn.NEVER;
+        }
+        var now = latest.get();
+        var thread = memory.findAlarmThread(alarm);
+        var reports = new ArrayList<>(thread.reports());
+        // The alarm is edited last, because the thread is forgotten if that message is gone.
+        for (var at = reports.size() - 1; at >= 0; at--) {
+            var posted = reports.get(at);
+            var isOutdated = at < reports.size() - 1;
+            var buttons = posted.report().buttons().stream()
+                    .filter(button ->
+                            !isOutdated && now.notice().report().buttons().contains(button))
+                    .toList();
+            var wanted = describeEdit(now.turn().state(), isOutdated, buttons);
+            if (wanted.equals(posted.lastEdit()) || !posted.isKnown()) {
+                continue;
+            }
+            var edit = putStateOnTop(posted, now, isOutdated, buttons);
+            var result =
+                    chatCaller.update(posted.message(), edit, 0, now.entry().at());
+            if (result instanceof Result.Later<String>(var pause)) {
+                return chatCaller.timeAfter(pause);
+            }
+            var isGone = result instanceof Result.Refused<String> no && no.reach() != Result.Scope.UNCLEAR;
+            if (at == 0 && isGone) {
+                reports.clear();
+            } else if (at > 0 && isOutdated) {
+                reports.remove(at);
+            } else {
+                reports.set(at, posted.withLastEdit(wanted));
+            }
+            memory.storeAlarmThread(alarm, thread.withReports(reports), List.of());
+            return chatCaller.now();
+        }
+        memory.storeAlarmThread(alarm, thread, numbersOf(List.of(now)));
+        latest = Optional.empty();
+        return chatCaller.now();
+    }
+
+    private static String describeEdit(String state, boolean isOutdated, List<String> buttons) {
+        return Fingerprint.sha256(state + isOutdated + buttons);
+    }
+
+    private Edit<M> putStateOnTop(PostedReport posted, PendingTurn now, boolean isOutdated, List<String> buttons) {
+        var time = PendingTurn.formatTime(now.turn().at(), posted.at());
+        var then = PendingTurn.formatTime(posted.at(), now.turn().at());
+        var state = List.of(
+                Report.Row.headline(time + " " + now.turn().state()),
+                Report.Row.text(
+                        isOutdated
+                                ? "My report of " + then + " follows. It is outdated, so do not follow its advice."
+                                : "My report of " + then + " follows."),
+                Report.Row.GAP);
+        var label = (now.isOver() ? "Resolved at " : isOutdated ? "Outdated since " : "Last updated at ") + time + ".";
+        var notice = now.notice();
+        var message = new Notice.Incident(
+                notice.id(), notice.cluster(), notice.stage(), posted.report().offering(buttons), posted.calls());
+        return new Edit.StateOnTop<>(state, label, message);
+    }
+}
