@@ -190,6 +190,16 @@ class MattermostTest {
     }
 
     @Test
+    void a_link_in_a_reason_reaches_the_card_and_the_record_whole() {
+        var link = "https://tickets.example/browse/OPS_1?a=1&b=2#c";
+        server.says("alice", "ops", "", "@quorate replace member 10.0.1.2 because " + link);
+        awaitTold("Reply with");
+        assertThat(server.told().getFirst()).contains("`" + link + "`");
+        assertThat(server.clickableLinks()).noneMatch(target -> target.contains("tickets"));
+        assertThat(forgeryStage.run("prod").orElseThrow().plan().ask().reason()).contains(link);
+    }
+
+    @Test
     void check_finds_a_wrong_token_and_a_shared_or_archived_channel() {
         assertThat(check("wrong")).contains("BAD", "token file");
         assertThat(check(FakeMattermost.TOKEN)).contains("1 of 1 account").doesNotContain("BAD", "POOR");

@@ -1,6 +1,7 @@
 package dev.quorate.chat.mattermost;
 
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.delivery.chat.CopyableLinks;
 import dev.quorate.core.delivery.chat.LayoutChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.CardButtons;
@@ -147,7 +148,7 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
 
     private static String toMarkdown(Line line) {
         var text = new StringBuilder();
-        for (var span : line.withUrlsAsCode().spans()) {
+        for (var span : CopyableLinks.styleAsCode(line).spans()) {
             var afterCode = !text.isEmpty() && text.charAt(text.length() - 1) == '`';
             text.append(
                     switch (span.style()) {

@@ -73,6 +73,14 @@ class MattermostRendererTest extends RenderingContract<MattermostMessage> {
     }
 
     @Test
+    void a_link_can_be_copied_and_hides_nothing() {
+        assertThat(rendering()
+                        .renderText("\"https://www.t.example:8443/a_b?c=1&d=2#e\" [ticket](https://t.example/OPS-1).")
+                        .markdown())
+                .isEqualTo("\"`https://www.t.example:8443/a_b?c=1&d=2#e`\" \\[ticket\\](`https://t.example/OPS-1`).");
+    }
+
+    @Test
     void a_backslash_stands_only_before_signs_that_the_web_client_can_unescape() {
         assertThat(rendering()
                         .renderText("UUID=12-ab a<b R&D &lt; $HOME C:\\etc x:y 02:11 *b*")

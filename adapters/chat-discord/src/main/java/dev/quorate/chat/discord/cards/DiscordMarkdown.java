@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.cards;
 
+import dev.quorate.core.delivery.chat.CopyableLinks;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Line.Span;
 import dev.quorate.core.notice.TextEscaper;
@@ -76,7 +77,7 @@ final class DiscordMarkdown {
     /// Merges adjacent spans of the same style, because two markers in a row would be read as one.
     private static List<Span> mergeSpans(Line line) {
         var spans = new ArrayList<Span>();
-        for (var span : line.withUrlsAsCode().spans()) {
+        for (var span : CopyableLinks.styleAsCode(line).spans()) {
             if (!spans.isEmpty() && span.second() == 0 && spans.getLast().style() == span.style()) {
                 var before = spans.removeLast();
                 spans.add(new Span(before.text() + span.text(), span.style()));
@@ -97,10 +98,13 @@ final class DiscordMarkdown {
         }
     }
 
-    /// Escapes text for code, where backslashes would show. Code has no links, so a member's URL stays copyable.
+    /// Escapes text for code, where backslashes would show. Code has no links, so a URL stays copyable, unless it
+    /// could be an invitation or a gift.
     private static String escapeForCode(String text) {
         return breakLinks(text)
-                .replaceAll("(https?)\\[:](//[\\w.:\\[\\]-]{1,253}:\\d)", "$1:$2")
+                .replaceAll("(https?)\\[:]//", "$1://")
+                .replace("://www[.]", "://www.")
+                .replace("://discord[.]com/channels/", "://discord.com/channels/")
                 .replace('`', '\'');
     }
 

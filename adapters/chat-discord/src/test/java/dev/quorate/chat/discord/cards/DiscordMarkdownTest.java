@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.delivery.chat.CopyableLinks;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Line;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 final class DiscordMarkdownTest {
@@ -46,7 +49,21 @@ final class DiscordMarkdownTest {
     @Test
     void an_address_can_be_read_and_not_clicked() {
         assertThat(DiscordMarkdown.of(Line.of("see http://wiki.example/etcd @here or discord.gg/x")))
-                .isEqualTo("see http\\[:]//wiki.example/etcd (at)here or discord\\[.]gg/x");
+                .isEqualTo("see `http://wiki.example/etcd` (at)here or discord\\[.]gg/x");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+        "https://www.t.example:8443/a_b?c=1&d=2#e" ~ "`https://www.t.example:8443/a_b?c=1&d=2#e`"
+        [ticket](https://t.example/OPS-1).         ~ \\[ticket](`https://t.example/OPS-1`).
+        https://t.example/@everyone                ~ `https://t.example/%40everyone`
+        https://t.example@other.example            ~ `https://t.example`(at)other.example
+        https://discord.com/channels/1/2/3         ~ `https://discord.com/channels/1/2/3`
+        https://discord.com/invite/x               ~ `https://discord[.]com/invite/x`
+        """)
+    void a_link_can_be_copied_and_hides_nothing(String text, String shown) {
+        assertThat(DiscordMarkdown.of(Line.of(text))).isEqualTo(shown);
+        assertThat(Oracle.aliveIn(shown)).isEmpty();
     }
 
     @Test
@@ -101,7 +118,7 @@ final class DiscordMarkdownTest {
     }
 
     private static String expected(Line line) {
-        return line.spans().stream()
+        return CopyableLinks.styleAsCode(line).spans().stream()
                 .filter(span -> !span.text().isBlank())
                 .map(span -> span.style().name().toLowerCase(Locale.ROOT) + "<"
                         + broken(span.text().strip(), span.style()) + ">")
@@ -112,6 +129,6 @@ final class DiscordMarkdownTest {
         var safe = text.replace("@", "(at)")
                 .replaceAll("(?i):(?=//)|(?<=mailto):", "[:]")
                 .replaceAll("(?i)(?<=www|discord|discordapp)\\.", "[.]");
-        return style == Line.Style.CODE ? safe.replace('`', '\'') : safe;
+        return style == Line.Style.CODE ? safe.replace('`', '\'').replaceAll("(?<=https?)\\[:](?=//)", ":") : safe;
     }
 }

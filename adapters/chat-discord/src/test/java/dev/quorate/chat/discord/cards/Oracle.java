@@ -99,7 +99,7 @@ final class Oracle {
         }
         raw(called.stream()
                 .reduce(text, (left, id) -> left.replace("<@" + id + ">", ""))
-                .replace("://", ""));
+                .replaceAll("://(www\\.|discord\\.com/channels/)?", ""));
     }
 
     /// Finds what servers and notifications detect in the raw text, even in code. `Reading` finds links.

@@ -19,6 +19,8 @@ final class DiscordTextTest {
                         + " @2",
                 "deny ab12 because <:no:41771983429993937>~deny ab12 because :no:",
                 "</quorate health:816437322781949972>~/quorate health",
+                "ack because <https://t.example/A?b=$1&c>~ack because https://t.example/A?b=$1&c",
+                "ack because [ticket](<https://t.example/A>)~ack because [ticket](https://t.example/A)",
                 "`health`~health",
                 "a < b~a < b",
                 "a > b~a > b",

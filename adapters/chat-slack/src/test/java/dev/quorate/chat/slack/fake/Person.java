@@ -34,6 +34,11 @@ public final class Person {
         return written(channel, "", mention() + escaped(words), true);
     }
 
+    /// Mentions the bot with a text that is already in Slack's markup, such as a shortened link.
+    public String mentionsInMarkup(String channel, String markup) {
+        return written(channel, "", mention() + markup, true);
+    }
+
     /// Mentions the bot in a thread.
     public String mentionsBelow(String channel, String root, String words) {
         return written(channel, root, mention() + escaped(words), true);
