@@ -33,13 +33,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Establishes, when a vote is cast, that this chat shows the whole plan. It reads no history.
+/// Establishes, when a vote is cast, that this chat shows the whole plan. It searches no history.
 ///
 /// The sender has stored the ids of the messages that hold the plan. Since then, an administrator may have deleted
 /// one, and in some chats rewritten it. A click on the card shows that the card exists. For anything else, the chat is
 /// asked about each message by its id:
 ///
-/// - If a message is gone or changed, the vote is refused, and the plan is shown again.
+/// - If a message or its file is gone or changed, the vote is refused, and the plan is shown again.
 /// - If the chat gives no usable answer about the card, the vote is refused, and the plan is posted as plain messages.
 /// - If it gives none about a file or a plain message, it is enough that it has accepted that message. This does not
 ///   hold in a chat where others can edit it.
@@ -114,7 +114,12 @@ final class PostedPlanChecker<M> {
                 checkCard(run, card, List.of(), isFromCard, state);
             case PlanVisibility.InThread(var ids) -> checkCard(run, card, ids, isFromCard, state);
             case PlanVisibility.InMessages(var ids) ->
-                checkThread(run, card.channel(), ids, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state);
+                checkThread(
+                        run,
+                        ids,
+                        id -> api.isIntact(card.channel(), id),
+                        new PlanProof(dialect.chat(), Basis.CONFIRMED, ids),
+                        state);
             case PlanVisibility.Missing _ -> awaitRepost(run, REPOSTING, state);
             case PlanVisibility.MessagesDue _ -> awaitRepost(run, POSTING_PLAIN, state);
             // Only a waiting plan gets a file, but `resume` and `retry` need the whole plan too.
@@ -129,10 +134,10 @@ final class PostedPlanChecker<M> {
     }
 
     private PlanCheck checkCard(RunId run, CardLocation card, List<String> files, boolean isFromCard, PlanState state) {
-
+        Function<String, Result<Boolean>> isFileIntact = id -> api.isFileIntact(card.channel(), id);
         var ids = Stream.concat(Stream.of(card.id()), files.stream()).toList();
         if (isFromCard && !dialect.letsOthersEdit()) {
-            return checkThread(run, card.channel(), files, new PlanProof(dialect.chat(), Basis.CLICKED, ids), state);
+            return checkThread(run, files, isFileIntact, new PlanProof(dialect.chat(), Basis.CLICKED, ids), state);
         }
         boolean isIntact;
         try {
@@ -146,14 +151,15 @@ final class PostedPlanChecker<M> {
                     : repost(run, new PlanVisibility.MessagesDue(true), why + ", so " + POSTING_PLAIN, state);
         }
         return isIntact
-                ? checkThread(run, card.channel(), files, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state)
+                ? checkThread(run, files, isFileIntact, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state)
                 : repostMissing(run, state);
     }
 
     /// Returns `proof` if these messages are intact.
-    private PlanCheck checkThread(RunId run, String channel, List<String> ids, PlanProof proof, PlanState state) {
+    private PlanCheck checkThread(
+            RunId run, List<String> ids, Function<String, Result<Boolean>> isIntact, PlanProof proof, PlanState state) {
         try {
-            var areIntact = ids.stream().allMatch(id -> ChatLookup.fetch(clock, () -> api.isIntact(channel, id)));
+            var areIntact = ids.stream().allMatch(id -> ChatLookup.fetch(clock, () -> isIntact.apply(id)));
             return areIntact ? new PlanCheck.Shown(proof) : repostMissing(run, state);
         } catch (LookupException e) {
             var why = reportNoAnswer(run, e);

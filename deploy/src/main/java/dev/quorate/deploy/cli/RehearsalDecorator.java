@@ -112,6 +112,11 @@ final class RehearsalDecorator implements ChatDecorator {
         }
 
         @Override
+        public Result<Boolean> isFileIntact(String channel, String id) {
+            return callIn(channel, Call.MESSAGE_LOOKUP, () -> client.isFileIntact(channel, id));
+        }
+
+        @Override
         public Optional<String> permalink(String channel, String id) {
             var link = client.permalink(channel, id);
             link.ifPresentOrElse(_ -> calls.addSuccess(Call.LINK), () -> calls.addTransientError(Call.LINK, "no link"));

@@ -272,6 +272,11 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                         .isEmpty()) {
             return no(400, "api.post.create_post.root_id.app_error");
         }
+        post.path("file_ids")
+                .forEach(file -> post.withObjectProperty("metadata")
+                        .withArrayProperty("files")
+                        .addObject()
+                        .set("id", file));
         var kept = keep(post, BOT);
         return answersToLose.getAndDecrement() > 0 ? no(502, "") : new Answer(201, kept);
     }

@@ -68,7 +68,26 @@ final class UnreadPlansTest {
     }
 
     @Test
-    void somebody_elses_odd_message_hides_no_file_and_a_vote_reads_no_history() {
+    void a_deleted_file_is_posted_again_before_a_vote_counts() {
+        var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", SlackFixture.LOST);
+        stage.awaitWhole(plan);
+        var deleted = file(plan);
+        stage.slack().deleteFiles(plan.channel(), deleted);
+        types(SlackPeople.BOB, plan, " on lost because I trust it");
+        has(plan, event -> event instanceof RunEvent.VoteRefused || event instanceof RunEvent.Voted);
+        assertThat(stage.scene().events(plan).getLast().toString()).contains("the message was deleted");
+
+        stage.awaitWhole(plan);
+        types(SlackPeople.BOB, plan, " on lost because I have read it");
+        assertThat(proof(plan).basis()).isEqualTo(PlanProof.Basis.CONFIRMED);
+        assertThat(proof(plan).messages())
+                .containsExactly(plan.card(), file(plan))
+                .doesNotContain(deleted);
+        assertThat(stage.slack().violations()).isEmpty();
+    }
+
+    @Test
+    void somebody_elses_odd_message_hides_no_file_and_a_vote_needs_no_history() {
         stage.slack().hidesFiles(true);
         var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", SlackFixture.LOST);
         stage.slack()
@@ -83,12 +102,23 @@ final class UnreadPlansTest {
         stage.slack().faults().only("conversations.replies");
         stage.slack().faults().serverErrors(Integer.MAX_VALUE);
         types(SlackPeople.BOB, plan, " on lost because I have read it");
+        assertThat(proof(plan).basis()).isEqualTo(PlanProof.Basis.DELIVERED);
+        assertThat(proof(plan).messages()).hasSize(2).startsWith(plan.card());
+    }
+
+    private PlanProof proof(OpenPlan plan) {
         has(plan, RunEvent.Voted.class::isInstance);
-        var proof = ((RunEvent.Voted) stage.scene().events(plan).getLast())
+        return ((RunEvent.Voted) stage.scene().events(plan).getLast())
                 .planProof()
                 .orElseThrow();
-        assertThat(proof.basis()).isEqualTo(PlanProof.Basis.CONFIRMED);
-        assertThat(proof.messages()).hasSize(2).startsWith(plan.card());
+    }
+
+    /// Returns the ts of the message that has the plan's file.
+    private String file(OpenPlan plan) {
+        return stage.scene()
+                .metadata("slack", "whole/" + plan.run())
+                .orElseThrow()
+                .replace("at ", "");
     }
 
     private void types(SlackPeople who, OpenPlan plan, String more) {

@@ -28,12 +28,14 @@ final class WrittenPosts {
     }
 
     /// A post from before a restart is ours only if nobody has ever edited it. We write no attachments, and an edit of
-    /// ours does not remove those of others.
+    /// ours does not remove those of others. A file that a retention policy has deleted is missing only from
+    /// the metadata.
     synchronized boolean isAsWritten(JsonNode post) {
         var written = versions.get(post.path("id").asText());
         var found = Version.of(post);
         return (written == null ? found.editedAt() == 0 : written.equals(found))
                 && post.path("delete_at").asLong() == 0
+                && post.at("/metadata/files").size() >= post.path("file_ids").size()
                 && post.at("/props/attachments").isEmpty();
     }
 }

@@ -40,6 +40,11 @@ public interface ChatClient<M> {
     /// Looks up one of our messages by its id. Returns false if it was deleted, or if somebody else has edited it.
     Result<Boolean> isIntact(String channel, String id);
 
+    /// Like `isIntact`, for a message with a file. Returns false also if only the file was deleted.
+    default Result<Boolean> isFileIntact(String channel, String id) {
+        return isIntact(channel, id);
+    }
+
     /// - `broadcast`: a thread reply that is also shown in the channel
     record Post<M>(String channel, Optional<String> thread, boolean broadcast, M message, MessageKey key) {}
 

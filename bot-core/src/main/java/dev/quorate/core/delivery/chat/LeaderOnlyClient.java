@@ -54,4 +54,9 @@ public record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) im
     public Result<Boolean> isIntact(String channel, String id) {
         return chat.isIntact(channel, id);
     }
+
+    @Override
+    public Result<Boolean> isFileIntact(String channel, String id) {
+        return chat.isFileIntact(channel, id);
+    }
 }

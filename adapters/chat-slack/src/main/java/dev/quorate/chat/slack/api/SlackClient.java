@@ -151,13 +151,31 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
         return getPermalink(channel, ts) instanceof Result.Done<String>(var url) ? Optional.of(url) : Optional.empty();
     }
 
-    /// Slack has no other lookup of a single message. Nobody but its author can edit one.
+    /// Asks for the permalink, which has a higher rate limit than the history. Nobody but its author can edit a
+    /// message.
     @Override
     public Result<Boolean> isIntact(String channel, String ts) {
         var found = getPermalink(channel, ts);
         return found instanceof Result.Refused<String> no && no.reach() == Result.Scope.THREAD
                 ? new Result.Done<>(false)
                 : found.map(_ -> true);
+    }
+
+    /// A deleted file leaves its message, with a tombstone that has no title. Asked for the replies to a reply, Slack
+    /// returns only that reply.
+    @Override
+    public Result<Boolean> isFileIntact(String channel, String ts) {
+        return isIntact(channel, ts).flatMap(exists -> exists ? hasFile(channel, ts) : new Result.Done<>(false));
+    }
+
+    private Result<Boolean> hasFile(String channel, String ts) {
+        return listOwnMessages(channel, Optional.of(ts), Instant.EPOCH)
+                .flatMap(messages -> messages.stream()
+                        .filter(message -> message.id().equals(ts))
+                        .findFirst()
+                        .<Result<Boolean>>map(message ->
+                                new Result.Done<>(!message.fileTitles().isEmpty()))
+                        .orElseGet(() -> new Result.Unknown<>("Slack did not return the message")));
     }
 
     private Result<String> getPermalink(String channel, String ts) {

@@ -237,6 +237,13 @@ public final class FakeSlack implements AutoCloseable {
         }
     }
 
+    /// Deletes the files of a message. Slack keeps the message, and of each file only the id.
+    public void deleteFiles(String channel, String ts) {
+        synchronized (workspace) {
+            workspace.findRoom(channel).orElseThrow().deleteFiles(ts);
+        }
+    }
+
     /// Returns a channel's ephemeral messages, with `user` and `text`.
     public List<JsonObject> whispers(String channel) {
         synchronized (workspace) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -56,6 +57,13 @@ final class Room {
                             "This message was deleted."));
         }
         deleted.add(ts);
+    }
+
+    void deleteFiles(String ts) {
+        Objects.requireNonNull(messages.get(ts))
+                .getAsJsonArray("files")
+                .asList()
+                .replaceAll(file -> Json.of("id", Json.text(file.getAsJsonObject(), "id"), "mode", "tombstone"));
     }
 
     /// Slack posts a reply to such a message at the top level of the channel, and does not say so.
