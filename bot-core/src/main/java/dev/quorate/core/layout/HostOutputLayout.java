@@ -8,22 +8,18 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.run.OutputGapMarker;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Lays out lines of a host's journal. They get a gutter prefix and separate messages, so that none can be mistaken
-/// for the bot's own text.
+/// for the bot's own text. No message names the file with all lines, because its upload may fail.
 ///
 /// `about` names the run, the step, the host and the unit; the lines in `about` are ignored.
 public final class HostOutputLayout {
-    static final int MAX_LINE_CHARS = 240;
+    private static final int MAX_LINE_CHARS = 240;
     private static final int MAX_LIVE_LINES = 15;
-    private static final int MAX_ERRORS = 6;
     private static final LogPattern ERROR_PATTERN =
             LogPattern.of("^").atLeast(ParsedLine.Level.ERROR).or(LogPattern.of("Failed (?:to|with) ", "status=[1-9]"));
     /// What a healthy etcd logs whenever it starts, stops or joins, in the words of 3.4 and of later versions.
@@ -38,6 +34,9 @@ public final class HostOutputLayout {
             "became inactive \\(message send to peer failed\\)",
             "failed to read \\p{XDigit}+ on stream [\\w ]+ \\(context canceled\\)");
 
+    /// The milestones with which a start or a stop has succeeded.
+    private static final LogPattern GOAL_PATTERN = LogPattern.of("ready to serve client requests", "^Stopped ");
+
     /// What systemd says when it starts or stops a unit, and what etcd says as it joins, serves and ends.
     private static final LogPattern MILESTONE_PATTERN = LogPattern.of(
                     "^(Starting|Started|Stopping|Stopped) ",
@@ -48,10 +47,7 @@ public final class HostOutputLayout {
                     "received (terminated )?signal")
             .orFrom("etcd v3.4.23 etcdserver/server.go", "finished applying incoming snapshot", "applied snapshot");
 
-    private static final int TAIL_LINES = 4;
-    private static final int MAX_LIVE_CHARS = 2_600;
-    private static final int OMISSION_NOTE_CHARS = 60;
-    private static final int MAX_REMARKS = 3;
+    static final int MAX_LIVE_CHARS = 2_600;
 
     private HostOutputLayout() {}
 
@@ -63,48 +59,25 @@ public final class HostOutputLayout {
                 last.stream().map(HostOutputLayout::withGutter).toList(),
                 MAX_LIVE_LINES,
                 Math.min(MAX_LIVE_CHARS, limits.output()));
-        var omitted = Math.max(0, total - shown.size());
-        var heading = heading(about) + ": the last " + shown.size() + " of " + total + " lines"
-                + (omitted > 0 ? "; all of them come as a file when the step ends" : "") + ".";
+        var heading = heading(about) + ": the last " + shown.size() + " of " + total + " lines.";
         return MessageLayout.ofHostOutput(heading(heading), shown, Optional.empty());
     }
 
-    /// Returns the final message of a step: the errors, the last lines, and a file with every line.
+    /// Returns the final message of a step: its [LogExcerpt], and a file with every line.
     public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits limits) {
         var layout = excerpt(about, all, all.size(), limits);
         return new MessageLayout(layout.lines(), layout.columns(), true, Optional.of(outputFile(about, all)));
     }
 
     /// Returns the excerpt for a file that is sent separately. `some` holds the first and the last of `total` lines,
-    /// and errors in between.
+    /// and errors and milestones in between.
     public static MessageLayout excerpt(
             Notice.HostLines about, List<String> some, long total, MessageSizeLimits limits) {
-        var shown = new ArrayList<>(missingOutputNotes(some));
-        var errors =
-                groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
-        shown.addAll(errors.stream().limit(MAX_ERRORS).toList());
-        var others = groupSimilar(some.reversed().stream()
-                        .filter(line -> !isError(line) && !isExpected(line) && !OutputGapMarker.isMarker(line))
-                        .toList())
-                .reversed();
-        var hasErrors = !errors.isEmpty();
-        shown.addAll(takeLast(others, TAIL_LINES, limits.output()));
-        var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
-                + fileName(about) + "."
-                + (some.stream().anyMatch(HostOutputLayout::isExpected) ? " Routine warnings are left out here." : "")
-                + (hasErrors ? " Errors first:" : total > shown.size() && !shown.isEmpty() ? " The last ones:" : "");
-        return MessageLayout.ofHostOutput(heading(heading), takeFitting(shown, limits.output()), Optional.empty());
-    }
-
-    /// The first line of each kind stands for all of them.
-    private static List<Line> groupSimilar(List<String> lines) {
-        return lines.stream()
-                .collect(
-                        Collectors.groupingBy(HostOutputLayout::similarityKey, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(alike -> withGutter(alike.getFirst()).and(alike.size() > 1 ? " (and more like it)" : ""))
-                .toList();
+        var excerpt = LogExcerpt.of(some, limits.output());
+        var heading = heading(about) + ": " + Amounts.count(total, "line") + "."
+                + (some.stream().anyMatch(HostOutputLayout::isExpected) ? " Routine warnings are left out." : "")
+                + LogExcerpt.describe(List.of(excerpt));
+        return MessageLayout.ofHostOutput(heading(heading), excerpt.lines(), Optional.empty());
     }
 
     /// Decides by the levels of etcd's log, and systemd's words for a failure.
@@ -115,6 +88,10 @@ public final class HostOutputLayout {
     /// Whether the line tells how far a start or a stop of etcd has come.
     public static boolean isMilestone(String line) {
         return MILESTONE_PATTERN.matches(parse(line));
+    }
+
+    static boolean isGoal(String line) {
+        return GOAL_PATTERN.matches(parse(line));
     }
 
     /// Whether the line only sounds like a fault.
@@ -131,15 +108,6 @@ public final class HostOutputLayout {
     /// Returns a key that is equal for lines that differ only in their numbers.
     public static String similarityKey(String line) {
         return TextEscaper.truncate(line, MAX_LINE_CHARS).replaceAll("\\d+", "");
-    }
-
-    /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
-    private static List<Line> missingOutputNotes(List<String> some) {
-        return some.stream()
-                .filter(OutputGapMarker::isMarker)
-                .limit(MAX_REMARKS)
-                .map(HostOutputLayout::withGutter)
-                .toList();
     }
 
     /// Returns a file with every line, followed by the checksum of all lines.
@@ -161,21 +129,6 @@ public final class HostOutputLayout {
         return Line.of(text).truncate(600);
     }
 
-    /// Returns the first and the last lines and a count of those between. Shows fewer if the message is small.
-    ///
-    /// - `missing`: how many lines between the first and the last are absent from `lines`
-    static List<Line> headAndTail(List<Line> lines, long missing, int head, int tail, int remaining) {
-        if (missing == 0 && lines.size() <= head + tail && Line.countCharacters(lines) <= remaining) {
-            return lines;
-        }
-        var first = takeFitting(lines.subList(0, Math.min(head, lines.size())), remaining * 2 / 5);
-        var last = takeLast(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMISSION_NOTE_CHARS);
-        var shown = new ArrayList<>(first);
-        shown.add(Line.of("... " + (missing + lines.size() - first.size() - last.size()) + " lines omitted, see file"));
-        shown.addAll(last);
-        return shown;
-    }
-
     private static List<Line> takeFitting(List<Line> lines, int remaining) {
         var shown = new ArrayList<Line>();
         var left = remaining;
@@ -194,7 +147,7 @@ public final class HostOutputLayout {
                 .reversed();
     }
 
-    private static Line withGutter(String line) {
+    static Line withGutter(String line) {
         return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), MAX_LINE_CHARS)
                 + (isExpected(line) ? " (routine)" : ""));
     }

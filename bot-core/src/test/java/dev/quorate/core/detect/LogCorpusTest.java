@@ -153,6 +153,7 @@ final class LogCorpusTest {
             "FatalLine.ERROR_LINE",
             "HostOutputLayout.ERROR_PATTERN",
             "HostOutputLayout.EXPECTED_PATTERN",
+            "HostOutputLayout.GOAL_PATTERN",
             "PeerLines.PEER_ID",
             "SlowNetworkDetector.STREAM_LOST_LINE",
             "StartLog.LAUNCH_LINE",

@@ -30,23 +30,25 @@ final class LateOutputLayoutTest {
     }
 
     @Test
-    void head_and_tail_are_shown_within_the_limits_however_long_they_are() {
+    void the_last_error_is_shown_within_the_limits_however_long_the_journals_are() {
         var journals = IntStream.rangeClosed(1, 40)
                 .mapToObj(step -> new HostJournal(
                         Scenes.about(step),
                         IntStream.range(0, 50)
-                                .mapToObj(line -> "<!here> " + step + "." + line + "x".repeat(900))
+                                .mapToObj(line -> step == 40 && line == 25
+                                        ? "Failed to start etcd2.service."
+                                        : "Starting <!here> " + (char) ('a' + line % 26) + "x".repeat(900))
                                 .toList()))
                 .toList();
         var messageLayout = LateOutputLayout.of(journals, BUDGET);
         assertThat(Line.countCharacters(messageLayout.columns())).isLessThanOrEqualTo(BUDGET.output());
         assertThat(messageLayout.notificationLines()).hasSize(1);
         assertThat(messageLayout.notificationLines().getFirst().toPlainText())
-                .contains("step 1 to step 40", "2000 lines in 40 journals");
+                .contains("step 1 to step 40", "2000 lines in 40 journals")
+                .doesNotContain("file");
         assertThat(String.join(
                         "\n",
                         messageLayout.columns().stream().map(Line::toPlainText).toList()))
-                .contains(" 1.0x", " 1.7x", "2019 lines omitted, see file", " 40.38x", " 40.49x")
-                .doesNotContain(" 1.8x", " 40.37x");
+                .containsSubsequence("== step 1: ", "| Starting", "== step 40: ", "| Failed to start");
     }
 }

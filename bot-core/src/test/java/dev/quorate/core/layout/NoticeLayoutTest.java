@@ -98,7 +98,7 @@ final class NoticeLayoutTest {
     }
 
     @Test
-    void the_journal_of_a_restart_loop_has_each_kind_of_line_once_and_the_error_first() {
+    void the_journal_of_a_restart_loop_has_each_kind_of_line_once() {
         var lines = new ArrayList<String>();
         for (var attempt = 1; attempt <= 9; attempt++) {
             lines.addAll(
@@ -125,7 +125,7 @@ final class NoticeLayoutTest {
 
         assertThat(excerpt.lines().getFirst().toPlainText())
                 .contains("Routine warnings")
-                .doesNotContain("Errors");
+                .doesNotContain("errors", "file");
         assertThat(excerpt.columns()).extracting(Line::toPlainText).containsExactly("| " + GOOD_JOIN.get(1));
         assertThat(excerpt.file().orElseThrow().text()).contains(GOOD_JOIN);
     }
@@ -140,7 +140,7 @@ final class NoticeLayoutTest {
 
         var excerpt = HostOutputLayout.excerpt(Scenes.about(8), lines, limits);
 
-        assertThat(excerpt.lines().getFirst().toPlainText()).endsWith("Errors first:");
+        assertThat(excerpt.lines().getFirst().toPlainText()).endsWith("Here are the errors:");
         assertThat(excerpt.columns()).extracting(Line::toPlainText).startsWith("| " + fatal, "| " + error);
         assertThat(HostOutputLayout.liveMessage(Scenes.about(8), lines, 6, limits)
                         .columns())

@@ -11,10 +11,10 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The journal of a host during one attempt at a step. Only an excerpt is kept here: the outbox entries stay in the
 /// outbox until the file with all lines is uploaded.
@@ -23,15 +23,17 @@ final class PendingHostLog {
     private static final int EXCERPT_LINES = 20;
     private static final int PAGE_SIZE = 500;
 
-    /// Limits the remarks about gaps that are kept from the hidden middle lines.
+    /// Limits the gaps, the errors and the milestones that are kept from the hidden middle lines, each on their own.
     private static final int MAX_REMARKS = 10;
 
     private final Notice.HostLines source;
     private final List<Long> entries = new ArrayList<>();
     private final List<String> first = new ArrayList<>();
     private final Deque<String> lastLines = new ArrayDeque<>();
-    private final List<String> gapMarkers = new ArrayList<>();
-    private final Map<String, String> hiddenErrors = new LinkedHashMap<>();
+    private final List<String> middle = new ArrayList<>();
+    private final Set<String> gapKinds = new HashSet<>();
+    private final Set<String> errorKinds = new HashSet<>();
+    private final Set<String> milestoneKinds = new HashSet<>();
     private final Instant firstEntryTime;
     private Instant lastEntryTime;
     private long lines;
@@ -84,12 +86,23 @@ final class PendingHostLog {
         lastLines.addLast(line);
         if (lastLines.size() > EXCERPT_LINES) {
             var hidden = lastLines.removeFirst();
-            if (OutputGapMarker.isMarker(hidden) && gapMarkers.size() < MAX_REMARKS) {
-                gapMarkers.add(hidden);
-            } else if (hiddenErrors.size() < MAX_REMARKS && HostOutputLayout.isError(hidden)) {
-                hiddenErrors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
+            if (isWorthKeeping(hidden)) {
+                middle.add(hidden);
             }
         }
+    }
+
+    private boolean isWorthKeeping(String line) {
+        if (OutputGapMarker.isMarker(line)) {
+            return addKind(gapKinds, line);
+        }
+        return HostOutputLayout.isError(line)
+                ? addKind(errorKinds, line)
+                : HostOutputLayout.isMilestone(line) && addKind(milestoneKinds, line);
+    }
+
+    private static boolean addKind(Set<String> kinds, String line) {
+        return kinds.size() < MAX_REMARKS && kinds.add(HostOutputLayout.similarityKey(line));
     }
 
     /// Marks the step as ended by this outbox entry. Later entries belong to another attempt.
@@ -126,11 +139,10 @@ final class PendingHostLog {
         return some.subList(Math.max(0, some.size() - EXCERPT_LINES), some.size());
     }
 
-    /// Returns the first and last lines, or all if they are few. Between them go errors and our remarks on gaps.
+    /// Returns the first and last lines, or all if they are few. Between them go errors, milestones and gaps.
     List<String> excerptLines() {
         var some = new ArrayList<>(first);
-        some.addAll(hiddenErrors.values());
-        some.addAll(gapMarkers);
+        some.addAll(middle);
         if (droppedLines > 0) {
             some.add(OutputGapMarker.of(droppedLines + " lines were dropped; read the journal on the host"));
         }

@@ -94,9 +94,8 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
         var pieces = Reading.of(said);
         assertThat(pieces).hasSize(1).first().extracting(Reading.Piece::kind).isEqualTo("fence");
         assertThat(pieces.getFirst().text().split("\n", -1))
-                .allMatch(line -> line.startsWith("| ")
-                        || line.matches("== step \\d: etcd2.service on 10.0.1.2, \\d+ lines")
-                        || line.matches("\\.\\.\\. \\d+ lines omitted, see file"));
+                .allMatch(line ->
+                        line.startsWith("| ") || line.matches("== step \\d: etcd2.service on 10.0.1.2, \\d+ lines"));
     }
 
     @Test

@@ -166,11 +166,11 @@ final class ThreadTest {
     }
 
     @Test
-    void errors_come_first_and_once_for_each_kind() {
+    void errors_come_once_for_each_kind() {
         var all = new ArrayList<>(lines(40));
         all.addAll(9, List.of("panic: index 7 is out of range", "panic: index 8 is out of range"));
         assertThat(SlackCardTest.read(excerpt(Scenes.about(8), all).message()))
-                .containsSubsequence("Errors first", "index 7", "more like it", "line 40")
+                .containsSubsequence("Here are the errors:", "index 7", "more like it")
                 .doesNotContain("index 8");
     }
 }
