@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 ///
 /// A call is named by its method and path, with `ID` for each id, as in `GET channels/ID`. One that carries a waiting
 /// card ends in ` card`, and a multipart one in ` file`.
-final class FailingFront implements AutoCloseable {
-    enum Fault {
+public final class FailingFront implements AutoCloseable {
+    public enum Fault {
         UNKNOWN_ERROR,
         MALFORMED_ANSWER,
         CLOSED_CONNECTION
@@ -31,7 +31,7 @@ final class FailingFront implements AutoCloseable {
     private static final List<String> MALFORMED = List.of("{}", "<html>Sign in</html>", "{\"ok\":tr");
 
     final Set<String> seen = ConcurrentHashMap.newKeySet();
-    final AtomicInteger failures = new AtomicInteger();
+    public final AtomicInteger failures = new AtomicInteger();
 
     private record Rule(String calls, Fault fault, int times) {}
 
@@ -44,7 +44,7 @@ final class FailingFront implements AutoCloseable {
     private volatile Rule rule = new Rule("", Fault.UNKNOWN_ERROR, 0);
 
     /// The error is one that the bot cannot know, in the service's format.
-    FailingFront(String service, int errorStatus, String errorBody) throws IOException {
+    public FailingFront(String service, int errorStatus, String errorBody) throws IOException {
         this.service = URI.create(service);
         this.errorStatus = errorStatus;
         this.errorBody = errorBody;
@@ -54,14 +54,14 @@ final class FailingFront implements AutoCloseable {
     }
 
     /// Returns the URL that leads through this proxy to one of the service.
-    String before(String url) {
+    public String before(String url) {
         return url.replace(
                 "//" + service.getAuthority(),
                 "//127.0.0.1:" + server.getAddress().getPort());
     }
 
     /// `calls` is a regular expression for their names.
-    void fail(String calls, Fault fault, int times) {
+    public void fail(String calls, Fault fault, int times) {
         rule = new Rule(calls, fault, times);
     }
 

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.quorate.chat.mattermost.MattermostSettings;
 import dev.quorate.contract.FlushingServer;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.testing.ViolationLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,6 +42,8 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
     final AtomicInteger postsToLimit = new AtomicInteger();
 
     private final List<ObjectNode> posts = new CopyOnWriteArrayList<>();
+    private final ViolationLog violationLog = new ViolationLog();
+    private final List<String> fileNames = new ArrayList<>();
     private final List<ObjectNode> reactions = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private final Set<WebSocket> sockets = new HashSet<>();
@@ -110,6 +113,21 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 .filter(post -> post.path("user_id").asText().equals(BOT))
                 .map(post -> post.path("message").asText())
                 .toList();
+    }
+
+    /// Returns the rules that the bot broke. A good test leaves this empty.
+    public List<String> violations() {
+        return violationLog.lines();
+    }
+
+    /// A copy of everybody's posts, oldest first.
+    public synchronized List<ObjectNode> posts() {
+        return posts.stream().map(ObjectNode::deepCopy).toList();
+    }
+
+    /// Returns the name of an uploaded file. Its content is in `files`, at the same index.
+    public synchronized String fileName(int index) {
+        return fileNames.get(index);
     }
 
     /// The targets of the links in the bot's posts that the web client lets people click. It shows none under
@@ -251,6 +269,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                     yield no(400, "api.context.invalid_url_param.app_error");
                 }
                 files.add(body);
+                fileNames.add(query.replaceFirst(".*&filename=", ""));
                 yield new Answer(
                         201, JSON.valueToTree(Map.of("file_infos", List.of(Map.of("id", id("f" + files.size()))))));
             }
