@@ -1,5 +1,6 @@
 package dev.quorate.house;
 
+import dev.quorate.core.delivery.chat.ChatClient;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -190,6 +191,18 @@ final class DoorsTest {
                 .andShould()
                 .notBeProtected()
                 .check(CompiledClasses.core());
+    }
+
+    /// The channel is the incident's log. These two take their new text from an `Edit`, which loses no fact.
+    @Test
+    void a_posted_message_is_edited_in_two_places_only() {
+        assertThat(CompiledClasses.everyone().stream()
+                        .filter(type -> !type.isAssignableTo(ChatClient.class))
+                        .filter(type -> type.getMethodCallsFromSelf().stream()
+                                .anyMatch(call -> call.getName().equals("update")
+                                        && call.getTargetOwner().isAssignableTo(ChatClient.class)))
+                        .map(JavaClass::getSimpleName))
+                .containsExactlyInAnyOrder("ChatCaller", "PostedPlanChecker");
     }
 
     /// A simulated host would inherit it, and no random test would reach the code that needs that reading.

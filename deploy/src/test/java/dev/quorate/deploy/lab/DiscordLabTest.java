@@ -67,6 +67,26 @@ final class DiscordLabTest {
     }
 
     @Test
+    void a_night_with_a_lost_quorum_can_be_read_from_the_channel() throws Exception {
+        try (var discord = opened()) {
+            var old = Etcd.idOf(2);
+            var settings = onDiscord(discord);
+            settings.putAll(LostQuorumNight.WATCH);
+            try (var _ = LabBot.in(folder, settings)) {
+                var night = new LostQuorumNight(() -> discord.transcript(OPS));
+                night.losesAndRegainsItsQuorum();
+                asksOn(discord);
+                approvesOn(discord, BOB, cardOn(discord));
+                night.isToldToItsEnd();
+            } finally {
+                keep("discord-night.txt", discord.transcript(OPS));
+            }
+            assertThat(discord.violations()).isEmpty();
+            isReplaced(old);
+        }
+    }
+
+    @Test
     void asked_in_slack_and_approved_on_discord() throws Exception {
         try (var slack = FakeSlack.start(new WallClock());
                 var discord = opened()) {

@@ -36,6 +36,20 @@ final class SlackLabTest {
         Etcd.endsWithout(old);
     }
 
+    @Test
+    void a_night_with_a_lost_quorum_can_be_read_from_the_channel() throws Exception {
+        var old = Etcd.idOf(2);
+        try (var room = SlackRoom.in(folder, "slack-night.txt", LostQuorumNight.WATCH)) {
+            var night = new LostQuorumNight(() -> room.slack().transcript(SlackRoom.ID));
+            night.losesAndRegainsItsQuorum();
+            var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk was wiped");
+            room.clicks(SlackRoom.BOB, card, "approve");
+            night.isToldToItsEnd();
+            assertThat(room.slack().violations()).isEmpty();
+        }
+        Etcd.endsWithout(old);
+    }
+
     private static void replaces(SlackRoom room) throws InterruptedException {
         var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk is gone");
         room.clicks(SlackRoom.ALICE, card, "approve");

@@ -91,6 +91,7 @@ final class ReleasedAlarmsTest {
             var alarm = slack.messages(ALARM_CHANNEL).getFirst();
             assertThat(slack.reads(alarm)).contains("prod-eu is degraded", "<@U0ALICE>", "<@U0BOB>");
             assertThat(hasButtons(alarm)).isTrue();
+            var reported = alarm.get("text").getAsString().lines().toList();
 
             engine.connect(List.of(new ScriptedChat("console", "unix"), chat));
             engine.recover();
@@ -106,7 +107,9 @@ final class ReleasedAlarmsTest {
 
             replaceWipedMember(journal, slack);
             watchThreeRounds(engine, journal);
-            assertThat(slack.reads(reread(slack, alarm))).contains("Resolved");
+            assertThat(reread(slack, alarm).get("text").getAsString()).contains("Resolved").contains(reported);
+            assertThat(slack.transcript(ALARM_CHANNEL, alarm.get("ts").getAsString()))
+                    .containsSubsequence("alice asked for plan", "Resolved", "postmortem-");
             assertThat(hasButtons(reread(slack, alarm))).isFalse();
             assertThat(slack.violations()).isEmpty();
         }
