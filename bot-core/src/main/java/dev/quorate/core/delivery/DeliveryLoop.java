@@ -182,7 +182,8 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     private static void await(Semaphore wakeUp, Duration atMost) throws InterruptedException {
-        if (wakeUp.tryAcquire(Math.max(1, atMost.toMillis()), TimeUnit.MILLISECONDS)) {
+        // Rounded up: in a turn that begins just before a rate limit ends, a later message would overtake the first.
+        if (wakeUp.tryAcquire(Math.max(0, atMost.toMillis()) + 1, TimeUnit.MILLISECONDS)) {
             wakeUp.drainPermits();
         }
     }

@@ -146,6 +146,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         poll = Optional.of(now);
         stops.updateQuietPeriods(now);
         readings.notePoll(now.seen());
+        faultDiagnoser.notePoll(now);
         quietUntil = sharedParts.quiets().quietUntil(name());
 
         quietMembers = sharedParts.quiets().quietMembers(name());

@@ -1,5 +1,9 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.detect.Availability;
+import dev.quorate.core.incident.IncidentEvent;
+import java.time.Instant;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
@@ -41,6 +45,9 @@ final class FaultDiagnoser {
 
     private volatile Optional<CachedAdvice> cached = Optional.empty();
 
+    /// The first of the polls in a row that have seen the cluster serve. An outage is explained some rounds after its end.
+    private Optional<Instant> servingSince = Optional.empty();
+
     private record CachedAdvice(String signs, Advice advice) {}
 
     FaultDiagnoser(
@@ -53,6 +60,14 @@ final class FaultDiagnoser {
         this.background = background;
         environment = sharedParts.around();
         pollInterval = sharedParts.pollInterval();
+    }
+
+    void notePoll(PollResult poll) {
+        if (Service.of(Availability.of(poll.seen(), poll.findings())) != Service.SERVING) {
+            servingSince = Optional.empty();
+        } else if (servingSince.isEmpty()) {
+            servingSince = Optional.of(poll.seen().at());
+        }
     }
 
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
@@ -78,10 +93,10 @@ final class FaultDiagnoser {
                 .map(found -> found.assessment().isPresent() ? found : assess(found, subject, poll, poll.seen()));
     }
 
-    private static FaultExplanation assess(
+    private FaultExplanation assess(
             FaultExplanation found, FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
-        return found.withAssessment(
-                IncidentAssessor.assess(subject.topic(), seen, found.report().findings(), poll.findings()));
+        var now = IncidentAssessor.assess(subject.topic(), seen, found.report().findings(), poll.findings());
+        return found.withAssessment(new IncidentEvent.Assessed(now.service(), now.quorum(), now.faults(), servingSince));
     }
 
     private Optional<FaultExplanation> findExplanation(

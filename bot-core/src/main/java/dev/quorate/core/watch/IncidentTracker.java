@@ -75,10 +75,10 @@ record IncidentTracker(
                 .isPresent();
         if (last.filter(now::isLike).isEmpty()
                 && (isCall || endsOutage || incident.entries().size() < MAX_EVENTS)) {
-            // An outage counts from when it was first seen, because its call waits for a confirmation.
+            // An outage lasts from poll to poll, and not from report to report, because a report waits for the hosts.
             var since = isCall && now.service() != Service.SERVING
                     ? Optional.of(message.returned())
-                    : Optional.<Instant>empty();
+                    : endsOutage ? now.since() : Optional.<Instant>empty();
             recorder.addEvent(incident.id(), toRecorded(now, since));
         }
     }

@@ -118,6 +118,11 @@ final class TurnText {
         if (line.startsWith("  | ")) {
             return Report.Row.quote(line.substring("  | ".length()));
         }
-        return line.startsWith("  ") ? Report.Row.command(line.substring("  ".length())) : Report.Row.text(line);
+        if (!line.startsWith("  ")) {
+            return Report.Row.text(line);
+        }
+        // Evidence begins with its time, and no command does.
+        var text = line.substring("  ".length());
+        return text.matches("\\d.*") ? Report.Row.columns(text) : Report.Row.command(text);
     }
 }

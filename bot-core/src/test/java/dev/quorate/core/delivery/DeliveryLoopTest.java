@@ -49,6 +49,22 @@ public final class DeliveryLoopTest {
     }
 
     @Test
+    void the_plan_follows_the_start_of_a_run_that_is_over_before_the_chat_has_heard_of_it() {
+        var waiting = Samples.card(story.run(), RunState.WAITING, "c0");
+        post.at(Duration.ZERO, story.place(), waiting);
+        story.changed(5_000, RunState.RUNNING, "approved");
+        post.at(Duration.ofSeconds(5), story.place(), new Notice.PlanAttached(waiting.card()));
+        story.heard(5_000, 1, "journal");
+        story.step(5_000, 1, Notice.StepState.VERIFIED, "proven");
+        story.changed(5_000, RunState.DONE, "done");
+        post.run(Duration.ofMinutes(5));
+
+        assertThat(texts().stream().skip(1).map(text -> text.replaceFirst("plan-\\w+", "plan")))
+                .containsExactly(
+                        "approved", "file plan.txt", "excerpt of step 1, 1 lines", "proven", "done", "file run-1-1.log");
+    }
+
+    @Test
     void a_run_asked_in_a_thread_stays_there_and_its_card_is_shown_to_the_channel_too() {
         var inside = Story.inThread(post, 2);
         inside.whole(0, 1);

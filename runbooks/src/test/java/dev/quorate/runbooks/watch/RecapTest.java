@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.watch;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Quorum;
@@ -51,6 +52,21 @@ final class RecapTest {
 
     private static IncidentEvent.Assessed found(IncidentFault... faults) {
         return new IncidentEvent.Assessed(Service.SERVING, new Quorum(5, 3), List.of(faults));
+    }
+
+    @Test
+    void an_outage_ends_with_the_poll_that_saw_the_quorum_and_not_with_the_later_report() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(60);
+        bot.cluster().kill(3);
+        bot.seconds(20);
+        bot.cluster().revive(3);
+        bot.clock.advance(Duration.ofSeconds(2));
+        var back = bot.clock.now();
+        bot.watch().runOneRound();
+        bot.seconds(20);
+
+        assertThat(brief()).contains("Reads and writes have worked since " + Utc.clock(back));
     }
 
     @Test

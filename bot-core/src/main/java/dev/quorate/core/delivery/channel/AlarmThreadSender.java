@@ -290,12 +290,12 @@ final class AlarmThreadSender<M> {
     private Edit<M> putStateOnTop(PostedReport posted, PendingTurn now, boolean isOutdated, List<String> buttons) {
         var time = PendingTurn.formatTime(now.turn().at(), posted.at());
         var then = PendingTurn.formatTime(posted.at(), now.turn().at());
+        var caution = !isOutdated
+                ? ""
+                : " It is outdated, so do not follow its advice." + (now.isOver() ? "" : " The first alarm's thread has the news.");
         var state = List.of(
                 Report.Row.headline(time + " " + now.turn().state()),
-                Report.Row.text(
-                        isOutdated
-                                ? "My report of " + then + " follows. It is outdated, so do not follow its advice."
-                                : "My report of " + then + " follows."),
+                Report.Row.text("My report of " + then + " follows." + caution),
                 Report.Row.GAP);
         var label = (now.isOver() ? "Resolved at " : isOutdated ? "Outdated since " : "Last updated at ") + time + ".";
         var notice = now.notice();
