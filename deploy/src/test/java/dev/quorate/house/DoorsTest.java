@@ -1,6 +1,5 @@
 package dev.quorate.house;
 
-import dev.quorate.core.delivery.chat.ChatClient;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,6 +11,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
+import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.port.HostPort;
 import java.lang.reflect.Method;

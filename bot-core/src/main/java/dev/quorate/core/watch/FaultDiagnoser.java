@@ -1,18 +1,17 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.detect.Availability;
-import dev.quorate.core.incident.IncidentEvent;
-import java.time.Instant;
-import dev.quorate.core.incident.Service;
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.FailedReads;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.DiagnoseQuestion;
@@ -23,6 +22,7 @@ import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -45,7 +45,8 @@ final class FaultDiagnoser {
 
     private volatile Optional<CachedAdvice> cached = Optional.empty();
 
-    /// The first of the polls in a row that have seen the cluster serve. An outage is explained some rounds after its end.
+    /// The first of the polls in a row that have seen the cluster serve. An outage is explained some rounds after its
+    /// end.
     private Optional<Instant> servingSince = Optional.empty();
 
     private record CachedAdvice(String signs, Advice advice) {}
@@ -96,7 +97,8 @@ final class FaultDiagnoser {
     private FaultExplanation assess(
             FaultExplanation found, FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
         var now = IncidentAssessor.assess(subject.topic(), seen, found.report().findings(), poll.findings());
-        return found.withAssessment(new IncidentEvent.Assessed(now.service(), now.quorum(), now.faults(), servingSince));
+        return found.withAssessment(
+                new IncidentEvent.Assessed(now.service(), now.quorum(), now.faults(), servingSince));
     }
 
     private Optional<FaultExplanation> findExplanation(

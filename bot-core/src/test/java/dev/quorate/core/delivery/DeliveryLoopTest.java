@@ -61,7 +61,12 @@ public final class DeliveryLoopTest {
 
         assertThat(texts().stream().skip(1).map(text -> text.replaceFirst("plan-\\w+", "plan")))
                 .containsExactly(
-                        "approved", "file plan.txt", "excerpt of step 1, 1 lines", "proven", "done", "file run-1-1.log");
+                        "approved",
+                        "file plan.txt",
+                        "excerpt of step 1, 1 lines",
+                        "proven",
+                        "done",
+                        "file run-1-1.log");
     }
 
     @Test

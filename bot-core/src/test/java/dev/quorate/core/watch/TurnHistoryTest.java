@@ -25,7 +25,8 @@ final class TurnHistoryTest {
     /// Each turn goes through the stored form, as if the bot had restarted.
     private Kind next(Standing standing, Occasion occasion) {
         now = now.plusSeconds(30);
-        var next = history.next(standing, occasion == Occasion.OBSERVATION ? history.message() : "at " + now, occasion, now);
+        var next = history.next(
+                standing, occasion == Occasion.OBSERVATION ? history.message() : "at " + now, occasion, now);
         history = TurnHistory.fromRows(next.history().toRows());
         assertThat(history).isEqualTo(next.history());
         return next.kind();
@@ -55,8 +56,10 @@ final class TurnHistoryTest {
     @Test
     void another_cause_or_cure_is_a_turn_and_a_cure_that_goes_away_is_none() {
         calls(WIPED);
-        assertThat(sees(new Standing(Phase.DIAGNOSED, Service.SERVING, 2, WIPED.faults(), List.of()))).isEqualTo(Kind.STATE);
-        assertThat(sees(new Standing(Phase.DIAGNOSED, Service.SERVING, 2, WIPED.faults(), List.of("replace")))).isEqualTo(Kind.DETAIL);
+        assertThat(sees(new Standing(Phase.DIAGNOSED, Service.SERVING, 2, WIPED.faults(), List.of())))
+                .isEqualTo(Kind.STATE);
+        assertThat(sees(new Standing(Phase.DIAGNOSED, Service.SERVING, 2, WIPED.faults(), List.of("replace"))))
+                .isEqualTo(Kind.DETAIL);
         assertThat(sees(down(Service.SERVING, 2, "disk-full/2"))).isEqualTo(Kind.DETAIL);
     }
 
@@ -69,8 +72,10 @@ final class TurnHistoryTest {
     @Test
     void a_running_plan_makes_a_turn_only_if_clients_notice() {
         calls(WIPED);
-        assertThat(sees(new Standing(Phase.UNDER_REPAIR, Service.SERVING, 1, List.of(), List.of()))).isEqualTo(Kind.STATE);
-        assertThat(sees(new Standing(Phase.UNDER_REPAIR, Service.NO_QUORUM, 0, List.of(), List.of()))).isEqualTo(Kind.DETAIL);
+        assertThat(sees(new Standing(Phase.UNDER_REPAIR, Service.SERVING, 1, List.of(), List.of())))
+                .isEqualTo(Kind.STATE);
+        assertThat(sees(new Standing(Phase.UNDER_REPAIR, Service.NO_QUORUM, 0, List.of(), List.of())))
+                .isEqualTo(Kind.DETAIL);
     }
 
     @Test

@@ -59,7 +59,9 @@ final class DiscordStoryTest {
         var thread = discord.messages(stage.card()).stream()
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();
-        assertThat(thread.toString()).containsSubsequence("Running:", "Journal of", "Result:", ".png").contains(".txt");
+        assertThat(thread.toString())
+                .containsSubsequence("Running:", "Journal of", "Result:", ".png")
+                .contains(".txt");
         var lines = picture.column("Thread")
                 .told(Stream.concat(Stream.of(card), thread.stream()).toList(), discord::file);
         picture.save("discord");

@@ -84,7 +84,9 @@ final class SlackStoryTest {
                 () -> ThreadPicture.awaitLines(stage.scene().store(), "slack"));
         Await.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan, carol);
-        assertThat(slack.transcript(ROOM)).containsSubsequence("Running:", "Journal of", "Result:", ".png").contains(".txt");
+        assertThat(slack.transcript(ROOM))
+                .containsSubsequence("Running:", "Journal of", "Result:", ".png")
+                .contains(".txt");
         var lines = picture.column("Thread").told(thread, slack::file);
         picture.save("slack");
         ThreadPicture.isShort("Slack", thread.size(), lines);

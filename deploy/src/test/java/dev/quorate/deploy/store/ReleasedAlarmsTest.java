@@ -107,7 +107,9 @@ final class ReleasedAlarmsTest {
 
             replaceWipedMember(journal, slack);
             watchThreeRounds(engine, journal);
-            assertThat(reread(slack, alarm).get("text").getAsString()).contains("Resolved").contains(reported);
+            assertThat(reread(slack, alarm).get("text").getAsString())
+                    .contains("Resolved")
+                    .contains(reported);
             assertThat(slack.transcript(ALARM_CHANNEL, alarm.get("ts").getAsString()))
                     .containsSubsequence("alice asked for plan", "Resolved", "postmortem-");
             assertThat(hasButtons(reread(slack, alarm))).isFalse();

@@ -290,9 +290,9 @@ final class AlarmThreadSender<M> {
     private Edit<M> putStateOnTop(PostedReport posted, PendingTurn now, boolean isOutdated, List<String> buttons) {
         var time = PendingTurn.formatTime(now.turn().at(), posted.at());
         var then = PendingTurn.formatTime(posted.at(), now.turn().at());
-        var caution = !isOutdated
-                ? ""
-                : " It is outdated, so do not follow its advice." + (now.isOver() ? "" : " The first alarm's thread has the news.");
+        // The old report may tell people to keep a host stopped, so nothing says that its advice is wrong.
+        var onward = now.isOver() ? "" : " Before you act, read the first alarm's thread, or say `diagnose`.";
+        var caution = isOutdated ? " It is outdated." + onward : "";
         var state = List.of(
                 Report.Row.headline(time + " " + now.turn().state()),
                 Report.Row.text("My report of " + then + " follows." + caution),
