@@ -8,15 +8,19 @@ import com.sun.net.httpserver.HttpServer;
 import dev.quorate.chat.mattermost.MattermostSettings;
 import dev.quorate.contract.FlushingServer;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.testing.ChatMarkup;
+import dev.quorate.core.testing.EditOracle;
 import dev.quorate.core.testing.ViolationLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +47,8 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
 
     private final List<ObjectNode> posts = new CopyOnWriteArrayList<>();
     private final ViolationLog violationLog = new ViolationLog();
+    private final EditOracle editOracle = new EditOracle(violationLog);
+    private final Map<String, String> botTexts = new HashMap<>();
     private final List<String> fileNames = new ArrayList<>();
     private final List<ObjectNode> reactions = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
@@ -174,6 +180,13 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
         return post;
     }
 
+    /// The bot may undo what somebody else made of its post, so the edit is compared with its own last text.
+    private ObjectNode editAsBot(String id, String text) {
+        var before = Objects.requireNonNullElse(botTexts.put(id, text), "");
+        editOracle.check(id, ChatMarkup.toPlainText(before), ChatMarkup.toPlainText(text));
+        return edit(id, text);
+    }
+
     synchronized void delete(String id) {
         posts.removeIf(post -> post.path("id").asText().equals(id)
                 || post.path("root_id").asText().equals(id));
@@ -262,7 +275,8 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                         ? no(403, "api.context.permissions.app_error")
                         : new Answer(
                                 200,
-                                edit(id, JSON.readTree(body).path("message").asText()));
+                                editAsBot(
+                                        id, JSON.readTree(body).path("message").asText()));
             case "POST files" -> {
                 if (!query.matches("channel_id=\\w{26}&filename=.+")
                         || !call.getRequestHeaders().containsKey("Content-Length")) {
@@ -297,6 +311,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                         .addObject()
                         .set("id", file));
         var kept = keep(post, BOT);
+        botTexts.put(kept.path("id").asText(), kept.path("message").asText());
         return answersToLose.getAndDecrement() > 0 ? no(502, "") : new Answer(201, kept);
     }
 

@@ -59,6 +59,7 @@ class MattermostTest {
         chat.close();
         forgeryStage.close();
         server.close();
+        assertThat(server.violations()).isEmpty();
     }
 
     @Test

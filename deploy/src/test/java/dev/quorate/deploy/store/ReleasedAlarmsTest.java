@@ -93,6 +93,8 @@ final class ReleasedAlarmsTest {
             assertThat(hasButtons(alarm)).isTrue();
             var reported = alarm.get("text").getAsString().lines().toList();
 
+            // A running card of 0.7.0 has the cluster's present state in its row about the risk.
+            slack.allowsAnyEditOf(running);
             engine.connect(List.of(new ScriptedChat("console", "unix"), chat));
             engine.recover();
             chat.start(engine, SlackMenus.NONE);

@@ -90,6 +90,8 @@ final class ReleasedCardsTest {
                                 wall,
                                 Optional.empty(),
                                 ChatDecorator.NONE))) {
+            // That release's cards had sentences that the bot no longer writes.
+            List.of(running, waiting).forEach(slack::allowsAnyEditOf);
             engine.connect(List.of(new ScriptedChat("console", "unix"), chat));
             engine.recover();
             chat.start(engine, SlackMenus.NONE);

@@ -75,6 +75,9 @@ final class ReleasedThreadsTest {
             var store = journal.store();
             var waiting = run(store, "waiting");
             var cards = Map.of("slack", cards(store, "slack"), "discord", cards(store, "discord"));
+            // The cards of 0.1.0 had another layout, which the bot cannot repeat.
+            cards.get("slack").forEach(slack::allowsAnyEditOf);
+            cards.get("discord").forEach(discord::allowsAnyEditOf);
             engine.connect(List.of(inSlack, inDiscord));
             engine.recover();
             inSlack.start(engine, SlackMenus.NONE);

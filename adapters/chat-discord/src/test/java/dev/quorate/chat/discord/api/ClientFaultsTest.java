@@ -67,6 +67,7 @@ final class ClientFaultsTest {
     @Test
     void nothing_is_lost_doubled_or_out_of_order_whatever_fails_and_whenever_the_process_ends() {
         var card = delivered(Optional.empty(), Texts.card("Waiting"), CARD);
+        discord.allowsAnyEditOf(card);
         for (var outboxEntry = 2; outboxEntry <= ENTRIES; outboxEntry++) {
             fails();
             delivered(Optional.of(card), Texts.line("line " + outboxEntry), MessageKey.of(outboxEntry));

@@ -250,6 +250,7 @@ final class DiscordClientTest {
     @Test
     void an_edit_replaces_all_of_a_message() {
         var card = posted(Optional.empty(), Texts.card("Running"));
+        discord.allowsAnyEditOf(card);
         chatClient.update(ROOM, card, Texts.line("over"));
         var edit = discord.sent(ROOM).getLast().path("body");
         assertThat(edit.has("embeds")).isTrue();
@@ -585,6 +586,7 @@ final class DiscordClientTest {
     @Test
     void a_limit_on_edits_of_old_messages_holds_up_no_new_one() {
         var old = posted(Optional.empty(), Texts.line("old"));
+        discord.allowsAnyEditOf(old);
         clock.advance(Duration.ofMinutes(61));
         var fresh = posted(Optional.empty(), Texts.line("new"));
         var dialect = new DiscordDialect();

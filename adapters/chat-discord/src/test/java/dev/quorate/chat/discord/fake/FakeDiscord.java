@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.EditOracle;
 import dev.quorate.core.testing.ViolationLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class FakeDiscord implements AutoCloseable {
     public static final String TOKEN = RestApi.TOKEN;
 
     private final ViolationLog violationLog = new ViolationLog();
+    private final EditOracle editOracle = new EditOracle(violationLog);
     private final Faults faults = new Faults();
     private final List<Ring> rings = new ArrayList<>();
     private final World world;
@@ -48,7 +50,7 @@ public final class FakeDiscord implements AutoCloseable {
         interactions = new FakeInteractions(violationLog, faults);
         gateway = new FakeGateway(violationLog, faults, identifies, this::greeting);
         deliveries = new Deliveries(faults, gateway::dispatch);
-        messages = new FakeMessages(world, deliveries);
+        messages = new FakeMessages(world, deliveries, editOracle);
         threads = new Threads(world, violationLog, deliveries, messages);
         rateLimits = new RateLimits(clock, violationLog);
         api = new RestApi(world, violationLog, faults, rateLimits, interactions, routes());
@@ -100,6 +102,11 @@ public final class FakeDiscord implements AutoCloseable {
     /// Returns the rules that the bot broke. A good test leaves this empty.
     public List<String> violations() {
         return violationLog.lines();
+    }
+
+    /// Lets the bot replace all of this message, which otherwise is a violation.
+    public void allowsAnyEditOf(String message) {
+        editOracle.exempt(message);
     }
 
     /// Returns whom the bot's messages notified, in order.

@@ -3,6 +3,8 @@ package dev.quorate.chat.discord.fake;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.ChatMarkup;
+import dev.quorate.core.testing.EditOracle;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,10 +12,12 @@ import java.util.Optional;
 final class FakeMessages {
     private final World world;
     private final Deliveries deliveries;
+    private final EditOracle editOracle;
 
-    FakeMessages(World world, Deliveries deliveries) {
+    FakeMessages(World world, Deliveries deliveries, EditOracle editOracle) {
         this.world = world;
         this.deliveries = deliveries;
+        this.editOracle = editOracle;
     }
 
     /// Returns an empty message of this Discord message type.
@@ -126,7 +130,9 @@ final class FakeMessages {
 
     /// Edits the message in place.
     void change(Room room, ObjectNode message, JsonNode body, List<ReceivedCall.File> files) {
+        var before = ChatMarkup.toPlainText(ComponentRules.read(message));
         fill(message, body, files);
+        editOracle.check(Json.text(message, "id"), before, ChatMarkup.toPlainText(ComponentRules.read(message)));
         message.put("edited_timestamp", World.stamp(world.now()));
         changed(room, message);
     }

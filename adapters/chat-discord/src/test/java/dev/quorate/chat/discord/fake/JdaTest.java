@@ -47,6 +47,7 @@ final class JdaTest {
                 .setComponents(ActionRow.of(Button.success("a", "Approve"), Button.danger("d", "Deny")))
                 .addFiles(FileUpload.fromData(new byte[] {1, 2, 3}, "log.txt").setDescription("three bytes"))
                 .complete();
+        discord.allowsAnyEditOf(posted.getId());
         room.editMessageById(posted.getId(), "second")
                 .setComponents(List.of())
                 .setAllowedMentions(List.of())

@@ -86,6 +86,7 @@ final class RefusalsTest {
         var card = Raw.message("card", "c").deepCopy();
         ((com.fasterxml.jackson.databind.node.ObjectNode) card).set("components", Json.array(List.of(row)));
         var id = Json.text(raw.call("POST", MESSAGES, card).body(), "id");
+        discord.allowsAnyEditOf(id);
         raw.call("PATCH", MESSAGES + "/" + id, Raw.message("done", "n"));
         assertThat(discord.violations())
                 .containsExactly(

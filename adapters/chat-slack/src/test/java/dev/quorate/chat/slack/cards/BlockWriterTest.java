@@ -30,6 +30,7 @@ final class BlockWriterTest {
             var first = new SlackMessage("first", List.of());
             var posted = api.post(new ChatClient.Post<>(ROOM, Optional.empty(), false, first, MessageKey.of(1)));
             var ts = ((Result.Done<String>) posted).value();
+            slack.allowsAnyEditOf(ts);
 
             for (var lines : List.of(
                     Collections.nCopies(30, Line.of("\u78c1".repeat(100))),

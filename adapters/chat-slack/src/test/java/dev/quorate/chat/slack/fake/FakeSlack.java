@@ -9,6 +9,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.google.gson.JsonObject;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.EditOracle;
 import dev.quorate.core.testing.ViolationLog;
 import java.net.URI;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class FakeSlack implements AutoCloseable {
 
     private final Clock clock;
     private final ViolationLog violationLog = new ViolationLog();
+    private final EditOracle editOracle = new EditOracle(violationLog);
     private final Faults faults = new Faults();
     private final Workspace workspace;
     private final Deliveries deliveries;
@@ -73,6 +75,11 @@ public final class FakeSlack implements AutoCloseable {
     /// Returns the rules that the bot broke. A good test leaves this empty.
     public List<String> violations() {
         return violationLog.lines();
+    }
+
+    /// Lets the bot replace all of this message, which otherwise is a violation.
+    public void allowsAnyEditOf(String message) {
+        editOracle.exempt(message);
     }
 
     /// The addresses of sockets and uploads are handed out as `front` changes them.
@@ -314,6 +321,7 @@ public final class FakeSlack implements AutoCloseable {
 
             @Override
             public void changed(JsonObject message, JsonObject before, String channel) {
+                editOracle.check(Json.text(message, "ts"), VisibleText.of(before), VisibleText.of(message));
                 echoed(Json.of(
                         "type",
                         "message",
