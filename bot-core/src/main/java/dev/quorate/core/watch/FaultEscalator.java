@@ -153,10 +153,20 @@ final class FaultEscalator {
             var since = timer.earliestOnset(lasting).orElse(round.at());
             var back = Optional.of(posted.get().reopenedAt(since));
             explain(subject, state, round, found -> updateNotice(back, subject, found, round));
-        } else if ((!news.isEmpty() || fault.needsHosts() || open.isPresent()) && hasChanged(fault, state, round)) {
+        } else if ((!news.isEmpty() || fault.needsHosts() || open.isPresent())
+                && hasChanged(fault, state, round)
+                && open.stream().noneMatch(notice -> isAboutToCall(notice, fault, lasting))) {
             // A muted fault is explained too, for the page.
             explain(subject, state, round, found -> updateNotice(open, subject, found, round));
         }
+    }
+
+    /// A fault that will call within a round is left to that call, or the rooms would be told of it twice.
+    private boolean isAboutToCall(PostedNotice open, ActiveFault fault, List<String> lasting) {
+        return fault.marks().entrySet().stream()
+                .filter(mark -> mark.getValue().compareTo(pollInterval) <= 0)
+                .map(Map.Entry::getKey)
+                .anyMatch(faultKey -> !lasting.contains(faultKey) && !open.coversFault(faultKey));
     }
 
     /// News that calls nobody leaves the keys that would call for later, and joins a notice that has called.

@@ -162,9 +162,8 @@ final class IncidentLog {
                         .anyMatch(call -> call.event().urgency() == Urgency.OUTAGE);
     }
 
-    /// Those who were called since the fault last began. An earlier call has had its all-clear.
     private static List<String> listCalled(Incident incident) {
-        return incident.callsSinceRecurrence().stream()
+        return incident.eventsOf(IncidentEvent.Called.class).stream()
                 .flatMap(call -> call.event().people().stream())
                 .distinct()
                 .toList();

@@ -26,13 +26,13 @@ abstract class ChannelLogContract {
             Pattern.compile("\\b(?:plan|postmortem|quorum)-[-\\w.]+\\.(?:txt|log|md|png)");
 
     private interface Script {
-        void play(Night night, SoftAssertions softly) throws InterruptedException;
+        void play(ChannelNight night, SoftAssertions softly) throws InterruptedException;
     }
 
     private final String chatName;
-    private final Night.Chat chat;
+    private final ChannelNight.Chat chat;
 
-    ChannelLogContract(String chatName, Night.Chat chat) {
+    ChannelLogContract(String chatName, ChannelNight.Chat chat) {
         this.chatName = chatName;
         this.chat = chat;
     }
@@ -166,7 +166,6 @@ abstract class ChannelLogContract {
             night.cluster.wipeMemberData(2);
             night.seconds(40);
             night.restarts();
-            night.seconds(60);
             night.cluster.kill(3);
             night.seconds(60);
             night.cluster.revive(3);
@@ -273,20 +272,20 @@ abstract class ChannelLogContract {
         });
     }
 
-    private static void replaceMember(Night night) throws InterruptedException {
+    private static void replaceMember(ChannelNight night) throws InterruptedException {
         night.asks("alice", REPLACE);
         night.seconds(30);
         finishRun(night);
     }
 
-    private static void finishRun(Night night) throws InterruptedException {
+    private static void finishRun(ChannelNight night) throws InterruptedException {
         night.approves("bob");
         night.awaitRun(RunState.DONE);
         night.catchUp();
         night.seconds(60);
     }
 
-    private static void reviewAll(Night night, SoftAssertions softly) {
+    private static void reviewAll(ChannelNight night, SoftAssertions softly) {
         reviewMessages(night, softly);
         var channel = night.channel();
         var started = night.runs().stream()
@@ -299,7 +298,7 @@ abstract class ChannelLogContract {
         }
     }
 
-    private static void reviewMessages(Night night, SoftAssertions softly) {
+    private static void reviewMessages(ChannelNight night, SoftAssertions softly) {
         var channel = night.channel();
         var incident = night.incident();
         softly.assertThat(night.incidents()).hasSize(1);
@@ -330,7 +329,7 @@ abstract class ChannelLogContract {
     }
 
     private void play(String name, Instant start, Script script) throws IOException, InterruptedException {
-        try (var night = new Night(chat, start)) {
+        try (var night = new ChannelNight(chat, start)) {
             try {
                 var softly = new SoftAssertions();
                 script.play(night, softly);

@@ -96,12 +96,9 @@ final class IncidentReview {
         softly.assertThat(allClear.firstLine())
                 .as("the all-clear's first line")
                 .matches("[-\\d ]*" + Utc.clock(end) + "\\W+Resolved.*");
-        var hasReturned = !incident.eventsOf(IncidentEvent.Returned.class).isEmpty();
-        softly.assertThat(hasReturned ? channel.fromBot() : List.of(allClear))
-                .as("an all-clear that mentions those who were called")
-                .anyMatch(post -> post.says("Impact:")
-                        && post.mentions()
-                                .containsAll(calls().getFirst().event().people()));
+        softly.assertThat(allClear.mentions())
+                .as("those whom the all-clear mentions")
+                .containsAll(calls().getFirst().event().people());
         var text = softly.assertThat(Post.flatten(allClear.text())).as("the all-clear");
         text.contains(Utc.clock(incident.opened().since()));
         incident.eventsOf(IncidentEvent.Assessed.class).stream()

@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.port.store.MetadataRows;
 import java.time.Instant;
@@ -26,6 +27,11 @@ record AlarmThread(List<PostedReport> reports, String lastTurn, boolean hasCalle
         /// A message whose rows are unknown is never edited.
         boolean isKnown() {
             return !report.rows().isEmpty();
+        }
+
+        /// Returns it as a version of `latest`, with only these of its buttons.
+        Notice.Incident toNotice(Notice.Incident latest, List<String> buttons) {
+            return new Notice.Incident(latest.id(), latest.cluster(), latest.stage(), report.offering(buttons), calls);
         }
 
         PostedReport withLastEdit(String edit) {

@@ -261,7 +261,8 @@ final class AlarmThreadSender<M> {
             if (wanted.equals(posted.lastEdit()) || !posted.isKnown()) {
                 continue;
             }
-            var edit = putStateOnTop(posted, now, isOutdated, buttons);
+            var edit = new Edit.StateOnTop<M>(
+                    describeState(posted, now, at == 0, isOutdated), describeBriefly(posted, now, isOutdated), posted.toNotice(now.notice(), buttons));
             var result =
                     chatCaller.update(posted.message(), edit, 0, now.entry().at());
             if (result instanceof Result.Later<String>(var pause)) {
@@ -287,20 +288,23 @@ final class AlarmThreadSender<M> {
         return Fingerprint.sha256(state + isOutdated + buttons);
     }
 
-    private Edit<M> putStateOnTop(PostedReport posted, PendingTurn now, boolean isOutdated, List<String> buttons) {
+    /// Only the alarm is edited again, so a later report gets no state, which would soon be outdated itself. Nothing says
+    /// that old advice is wrong, because it may be to keep a host stopped.
+    private static List<Report.Row> describeState(PostedReport posted, PendingTurn now, boolean isAlarm, boolean isOutdated) {
         var time = PendingTurn.formatTime(now.turn().at(), posted.at());
-        var then = PendingTurn.formatTime(posted.at(), now.turn().at());
-        // The old report may tell people to keep a host stopped, so nothing says that its advice is wrong.
         var onward = now.isOver() ? "" : " Before you act, read the first alarm's thread, or say `diagnose`.";
-        var caution = isOutdated ? " It is outdated." + onward : "";
-        var state = List.of(
+        if (isOutdated && !isAlarm) {
+            return List.of(Report.Row.text("Outdated since " + time + "." + onward));
+        }
+        var report = "My report of " + PendingTurn.formatTime(posted.at(), now.turn().at()) + " follows.";
+        return List.of(
                 Report.Row.headline(time + " " + now.turn().state()),
-                Report.Row.text("My report of " + then + " follows." + caution),
+                Report.Row.text(isOutdated ? report + " It is outdated." + onward : report),
                 Report.Row.GAP);
-        var label = (now.isOver() ? "Resolved at " : isOutdated ? "Outdated since " : "Last updated at ") + time + ".";
-        var notice = now.notice();
-        var message = new Notice.Incident(
-                notice.id(), notice.cluster(), notice.stage(), posted.report().offering(buttons), posted.calls());
-        return new Edit.StateOnTop<>(state, label, message);
+    }
+
+    private static String describeBriefly(PostedReport posted, PendingTurn now, boolean isOutdated) {
+        var state = now.isOver() ? "Resolved at " : isOutdated ? "Outdated since " : "Last updated at ";
+        return state + PendingTurn.formatTime(now.turn().at(), posted.at()) + ".";
     }
 }

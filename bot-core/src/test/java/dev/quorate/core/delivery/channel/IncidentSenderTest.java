@@ -82,8 +82,8 @@ final class IncidentSenderTest {
                                 .startsWith("02:18:20 UTC over")
                                 .contains("outdated", "evidence of down"),
                         worse -> assertThat(worse)
-                                .contains("outdated", "02:13:20 UTC no quorum", "evidence of no quorum"),
-                        end -> assertThat(end).startsWith("02:18:20 UTC over").doesNotContain("outdated"));
+                                .contains("Outdated since 02:16:40", "02:13:20 UTC no quorum", "evidence of no quorum"),
+                        end -> assertThat(end).startsWith("02:18:20 UTC over").doesNotContainIgnoringCase("outdated"));
         assertThat(firstLinesInThread())
                 .containsExactly(
                         "02:13:20 UTC no quorum",
@@ -129,7 +129,7 @@ final class IncidentSenderTest {
 
     @Test
     void a_refused_edit_leaves_the_alarm_as_it_is_and_holds_up_no_turn() {
-        post.chat.refuse("follows", new Result.Refused<>("blocked", "", Result.Scope.UNCLEAR));
+        post.chat.refuse("utdated", new Result.Refused<>("blocked", "", Result.Scope.UNCLEAR));
         tellsANight();
         post.run(Duration.ofMinutes(20));
 

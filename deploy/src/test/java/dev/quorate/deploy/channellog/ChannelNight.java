@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /// The real engine with its watch, on a simulated cluster and in one real chat adapter. Time passes only when the test
 /// says so, and the chat catches up after each round of the watch.
-final class Night implements AutoCloseable {
+final class ChannelNight implements AutoCloseable {
     private static final ClusterName NAME = new ClusterName("prod");
     private static final Set<String> ON_CALL = Set.of("etcd-oncall");
 
@@ -68,7 +68,7 @@ final class Night implements AutoCloseable {
     private RemoteChat<?> chat;
     private boolean isChatAway;
 
-    Night(Chat service, Instant start) throws IOException, InterruptedException {
+    ChannelNight(Chat service, Instant start) throws IOException, InterruptedException {
         clock = new SettableClock(start);
         cluster = new SimulatedCluster(NAME, 3, clock);
         chatTime = new ChatTime(clock);
