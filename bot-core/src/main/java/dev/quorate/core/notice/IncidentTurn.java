@@ -22,6 +22,8 @@ public record IncidentTurn(String alarm, String id, Kind kind, Instant at, Strin
         NOTE,
         /// Is no message, and only renews the state on top of the alarm.
         STATE,
+        /// Is like `STATE`, for a turn that is held back. The latest report is outdated meanwhile.
+        HELD,
         /// Is no message, and only adds the report's file to the thread.
         FILE;
 

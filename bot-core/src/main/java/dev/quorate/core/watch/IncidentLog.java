@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
@@ -42,6 +43,7 @@ final class IncidentLog {
 
     private final IncidentTracker incidents;
     private final WatchEnvironment environment;
+    private final QuietPeriods quiets;
     private final boolean hasStore;
     private final List<Place> places;
     private final Map<IncidentTopic, Optional<TurnHistory>> histories = new HashMap<>();
@@ -53,6 +55,7 @@ final class IncidentLog {
         this.incidents = incidents;
         this.places = List.copyOf(places);
         environment = sharedParts.around();
+        quiets = sharedParts.quiets();
         hasStore = sharedParts.settings().hasStore();
     }
 
@@ -97,10 +100,19 @@ final class IncidentLog {
         if (next.history().isFlapping() && !before.isFlapping()) {
             remarks.add(TurnText.describeFlapping());
         }
+        if (calls && !isNew && before.told().isOver() && !isMuted()) {
+            remarks.add(TurnText.describeCallDelay());
+        }
+        var kind = next.kind() == Kind.NEWS && isMuted() ? Kind.DETAIL : next.kind();
         var people = isNew && calls ? incidents.people() : List.<String>of();
         var stage = isNew ? Stage.BEGUN : Stage.CHANGED;
-        var entry = new Entry(next.kind(), stage, at, TurnText.addBelowHeadline(report, remarks), people);
+        var entry = new Entry(kind, stage, at, TurnText.addBelowHeadline(report, remarks), people);
         tell(message.topic(), next.history(), entry, named);
+    }
+
+    /// A muted cluster keeps its log in the thread, and mentions nobody.
+    private boolean isMuted() {
+        return !incidents.cluster().isEmpty() && quiets.quietUntil(new ClusterName(incidents.cluster())).isPresent();
     }
 
     private static boolean isReminder(Incident incident, PostedNotice message) {
@@ -131,7 +143,7 @@ final class IncidentLog {
         var plain = ended.get();
         var report = summary.map(one -> TurnText.reportAllClear(TurnText.headlineOf(plain), one))
                 .orElse(plain);
-        var called = incident.map(IncidentLog::listCalled).orElse(List.of());
+        var called = isMuted() ? List.<String>of() : incident.map(IncidentLog::listCalled).orElse(List.of());
         tell(message.topic(), next.history(), new Entry(next.kind(), Stage.OVER, at, report, called), incident);
         if (next.kind().isReport() && summary.isPresent() && hasOutageOrRun(summary.get())) {
             var timeline = report.attaching(PostmortemMarkdown.toAttachment(Postmortem.of(summary.get())));
@@ -180,8 +192,8 @@ final class IncidentLog {
                                 send(history, new Entry(Kind.NOTE, Stage.CHANGED, entry.at(), note, List.of()), ""));
             }
         }
-        var shown = state + turn.report().buttons();
-        if (!shown.equals(sentStates.put(topic, shown)) || turn.kind() != Kind.STATE) {
+        var shown = state + turn.report().buttons() + (turn.kind() == Kind.HELD);
+        if (!shown.equals(sentStates.put(topic, shown)) || turn.kind().isReport()) {
             send(history, turn, state);
         }
         var told = turn.kind() == Kind.ALARM

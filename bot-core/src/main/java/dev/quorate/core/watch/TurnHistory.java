@@ -66,7 +66,7 @@ record TurnHistory(
         var kind = seen.isFlapping && repeats > 0
                 ? seen.chooseForKnownState(now, occasion, at)
                 : beginsFlapping ? IncidentTurn.Kind.NEWS : chooseForNewState(now, occasion);
-        if (kind == IncidentTurn.Kind.STATE) {
+        if (kind == IncidentTurn.Kind.HELD) {
             return new Next(kind, seen);
         }
         var keys = new ArrayList<>(seen.toldKeys);
@@ -112,7 +112,7 @@ record TurnHistory(
         if (occasion == Occasion.NEW_FAULT) {
             return now.isServing() || told.isOver() ? IncidentTurn.Kind.NEWS : IncidentTurn.Kind.DETAIL;
         }
-        return told.phase() == Standing.Phase.CAUSE_PENDING ? IncidentTurn.Kind.DETAIL : IncidentTurn.Kind.STATE;
+        return told.phase() == Standing.Phase.CAUSE_PENDING ? IncidentTurn.Kind.DETAIL : IncidentTurn.Kind.HELD;
     }
 
     List<IncidentEntry> listUntold(Incident recorded) {

@@ -74,6 +74,10 @@ final class TurnText {
                 : List.of();
     }
 
+    static String describeCallDelay() {
+        return "I have called nobody this time. I will if it lasts " + Amounts.duration(FaultEscalator.RELAPSE_CALL_DELAY) + ".";
+    }
+
     static String describeFlapping() {
         return "This fault keeps coming back. From now on I post a state that you have seen before only when it has"
                 + " lasted " + Amounts.duration(TurnHistory.SETTLE_TIME) + ". The first alarm shows the present state,"

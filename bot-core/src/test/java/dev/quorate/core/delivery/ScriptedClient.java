@@ -92,6 +92,7 @@ public final class ScriptedClient implements ChatClient<String> {
     private Script script = _ -> Fate.WELL;
     private long clockwork = 1_712_000_000_000_000L;
     private int calledInAll;
+    private boolean areThreadsClosed;
     private Duration filesAppearAfter = Duration.ZERO;
 
     ScriptedClient(Clock clock) {
@@ -105,6 +106,11 @@ public final class ScriptedClient implements ChatClient<String> {
     /// Refuses everything that contains this text with the given result. A file is matched by its name.
     public void refuse(String text, Result.Refused<String> how) {
         refusals.put(text, how);
+    }
+
+    /// Refuses every later post into a thread.
+    public void closeThreads() {
+        areThreadsClosed = true;
     }
 
     /// Cuts the connection of every call that has exactly this text.
@@ -146,6 +152,9 @@ public final class ScriptedClient implements ChatClient<String> {
     public Result<String> post(Post<String> post) {
         count("post " + post.channel(), 1, 3);
         count("post " + post.channel(), 60, 60);
+        if (areThreadsClosed && post.thread().isPresent()) {
+            return new Result.Refused<>("thread_not_found", "", Result.Scope.MESSAGE);
+        }
         return happening(
                 "post " + post.channel(),
                 () -> refusal(post.message())

@@ -82,10 +82,10 @@ final class TurnHistoryTest {
     void a_flapping_fault_is_held_back_until_a_state_has_lasted_five_minutes() {
         flapsUntilItIsTold();
         for (var flap = 0; flap < 100; flap++) {
-            assertThat(List.of(sees(Standing.OVER), sees(WIPED))).containsOnly(Kind.STATE);
+            assertThat(List.of(sees(Standing.OVER), sees(WIPED))).containsExactly(Kind.HELD, Kind.STATE);
         }
         for (var look = 0; look < 10; look++) {
-            assertThat(sees(Standing.OVER)).isEqualTo(Kind.STATE);
+            assertThat(sees(Standing.OVER)).isEqualTo(Kind.HELD);
         }
         assertThat(sees(Standing.OVER)).isEqualTo(Kind.NEWS);
     }

@@ -1,6 +1,5 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.port.store.MetadataRows;
 import java.time.Instant;
@@ -12,7 +11,7 @@ import java.util.stream.Stream;
 /// all that a message says.
 ///
 /// - `reports`: the alarm that began the thread, and then the reports that are not marked as outdated yet. Empty if
-///   nothing was posted, or somebody has deleted the alarm
+///   nothing was posted
 /// - `lastTurn`: the id of the latest turn that is settled, which may still be in the outbox
 /// - `hasCalled`: whether a message here has mentioned anybody
 
@@ -27,11 +26,6 @@ record AlarmThread(List<PostedReport> reports, String lastTurn, boolean hasCalle
         /// A message whose rows are unknown is never edited.
         boolean isKnown() {
             return !report.rows().isEmpty();
-        }
-
-        /// Returns it as a version of `latest`, with only these of its buttons.
-        Notice.Incident toNotice(Notice.Incident latest, List<String> buttons) {
-            return new Notice.Incident(latest.id(), latest.cluster(), latest.stage(), report.offering(buttons), calls);
         }
 
         PostedReport withLastEdit(String edit) {

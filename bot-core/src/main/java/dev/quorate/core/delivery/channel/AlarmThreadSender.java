@@ -1,6 +1,5 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.channel.AlarmThread.PostedReport;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -35,6 +34,15 @@ final class AlarmThreadSender<M> {
     /// Turns that have waited longer than this share a message.
     private static final Duration MISSED_AFTER = Duration.ofSeconds(30);
 
+    /// The forms in which a message is tried, until the chat takes one.
+    private enum Attempt {
+        WHOLE,
+        /// The thread may be gone, or closed to us.
+        WHOLE_IN_CHANNEL,
+        /// A proxy may block the words of a host.
+        HEADLINE_IN_CHANNEL
+    }
+
     private final String alarm;
     private final ChatCaller<M> chatCaller;
     private final IncidentSender.Memory memory;
@@ -45,8 +53,7 @@ final class AlarmThreadSender<M> {
     /// The latest turn with a state, once it is posted and while its edits are not made.
     private Optional<PendingTurn> latest = Optional.empty();
 
-    /// Why the chat has refused the next message as it is.
-    private Optional<Result.Scope> refusal = Optional.empty();
+    private Attempt attempt = Attempt.WHOLE;
 
     AlarmThreadSender(
             String alarm,
@@ -113,12 +120,11 @@ final class AlarmThreadSender<M> {
     private Instant post(List<PendingTurn> batch, AlarmThread thread) {
         var first = batch.getFirst().entry();
         var last = batch.getLast().entry().number();
-        var isInChannel = refusal.isPresent()
-                || batch.stream().anyMatch(turn -> turn.kind().isInChannel());
+        var isInChannel = isInChannel(batch);
         var key = new MessageKey(
                 first.number(),
                 last == first.number() ? List.of() : List.of(last),
-                refusal.isPresent() ? "plain" : "turn");
+                attempt == Attempt.HEADLINE_IN_CHANNEL ? "plain" : "turn");
         Supplier<M> message =
                 () -> renderer.renderNotice(compose(batch, thread)).message();
         return switch (chatCaller.post(
@@ -134,6 +140,10 @@ final class AlarmThreadSender<M> {
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> onRefused(batch, thread, no);
         };
+    }
+
+    private boolean isInChannel(List<PendingTurn> batch) {
+        return attempt != Attempt.WHOLE || batch.stream().anyMatch(turn -> turn.kind().isInChannel());
     }
 
     /// The newest report of the batch is the message. It mentions nobody for a fault that is over, unless they were
@@ -152,7 +162,7 @@ final class AlarmThreadSender<M> {
         var notice = main.notice();
         var report = main.toReport(missed, findBeginning(batch, thread));
         var whole = new Notice.Incident(notice.id(), notice.cluster(), notice.stage(), report, calls);
-        return refusal.filter(scope -> scope != Result.Scope.THREAD).isPresent() ? whole.headlineOnly() : whole;
+        return attempt == Attempt.HEADLINE_IN_CHANNEL ? whole.headlineOnly() : whole;
     }
 
     private static PendingTurn findMain(List<PendingTurn> batch) {
@@ -172,7 +182,7 @@ final class AlarmThreadSender<M> {
 
     /// The thread has every turn, also one that was posted in the channel.
     private Instant postSummary(List<PendingTurn> batch, AlarmThread thread, String message) {
-        if (thread.root().isPresent() && refusal.isEmpty()) {
+        if (thread.root().isPresent() && attempt == Attempt.WHOLE) {
             var first = batch.getFirst().entry();
             var line = Line.fromProse(findMain(batch).summaryWithTime(findBeginning(batch, thread)));
             var key = MessageKey.of(first.number(), "summary");
@@ -200,7 +210,7 @@ final class AlarmThreadSender<M> {
 
     private static PostedReport toPosted(String message, PendingTurn turn, Notice.Incident posted) {
         var report = Report.of(posted.report().rows()).offering(posted.report().buttons());
-        var unedited = describeEdit(turn.turn().state(), false, report.buttons());
+        var unedited = ReportEdit.hash(turn.turn().state(), false, report.buttons());
         return new PostedReport(message, turn.turn().at(), report, posted.calls(), unedited);
     }
 
@@ -211,10 +221,12 @@ final class AlarmThreadSender<M> {
 
     private Instant onRefused(List<PendingTurn> batch, AlarmThread thread, Result.Refused<?> no) {
         LOG.error("a message of the watch was refused: {}. {}", no.error(), no.whatToDo());
-        if (refusal.isEmpty()) {
-            refusal = Optional.of(no.reach());
+        if (attempt != Attempt.HEADLINE_IN_CHANNEL) {
+            attempt = isInChannel(batch) ? Attempt.HEADLINE_IN_CHANNEL : Attempt.WHOLE_IN_CHANNEL;
             return chatCaller.now();
         }
+        // A chat that refuses even a headline takes nothing for now, so the next try begins with the whole again.
+        attempt = Attempt.WHOLE;
         return chatCaller.retryTimeIfUnclear(no, batch.getFirst().entry().at()).orElseGet(() -> settle(batch, thread));
     }
 
@@ -227,7 +239,7 @@ final class AlarmThreadSender<M> {
         memory.storeAlarmThread(alarm, thread, numbersOf(delivered));
         unposted.removeAll(new HashSet<>(batch));
         latest = newest;
-        refusal = Optional.empty();
+        attempt = Attempt.WHOLE;
         return chatCaller.now();
     }
 
@@ -248,63 +260,20 @@ final class AlarmThreadSender<M> {
         }
         var now = latest.get();
         var thread = memory.findAlarmThread(alarm);
-        var reports = new ArrayList<>(thread.reports());
-        // The alarm is edited last, because the thread is forgotten if that message is gone.
-        for (var at = reports.size() - 1; at >= 0; at--) {
-            var posted = reports.get(at);
-            var isOutdated = at < reports.size() - 1;
-            var buttons = posted.report().buttons().stream()
-                    .filter(button ->
-                            !isOutdated && now.notice().report().buttons().contains(button))
-                    .toList();
-            var wanted = describeEdit(now.turn().state(), isOutdated, buttons);
-            if (wanted.equals(posted.lastEdit()) || !posted.isKnown()) {
-                continue;
-            }
-            var edit = new Edit.StateOnTop<M>(
-                    describeState(posted, now, at == 0, isOutdated), describeBriefly(posted, now, isOutdated), posted.toNotice(now.notice(), buttons));
-            var result =
-                    chatCaller.update(posted.message(), edit, 0, now.entry().at());
-            if (result instanceof Result.Later<String>(var pause)) {
-                return chatCaller.timeAfter(pause);
-            }
-            var isGone = result instanceof Result.Refused<String> no && no.reach() != Result.Scope.UNCLEAR;
-            if (at == 0 && isGone) {
-                reports.clear();
-            } else if (at > 0 && isOutdated) {
-                reports.remove(at);
-            } else {
-                reports.set(at, posted.withLastEdit(wanted));
-            }
-            memory.storeAlarmThread(alarm, thread.withReports(reports), List.of());
+        var edit = ReportEdit.findNext(thread, now).orElse(null);
+        if (edit == null) {
+            memory.storeAlarmThread(alarm, thread, numbersOf(List.of(now)));
+            latest = Optional.empty();
             return chatCaller.now();
         }
-        memory.storeAlarmThread(alarm, thread, numbersOf(List.of(now)));
-        latest = Optional.empty();
-        return chatCaller.now();
-    }
-
-    private static String describeEdit(String state, boolean isOutdated, List<String> buttons) {
-        return Fingerprint.sha256(state + isOutdated + buttons);
-    }
-
-    /// Only the alarm is edited again, so a later report gets no state, which would soon be outdated itself. Nothing says
-    /// that old advice is wrong, because it may be to keep a host stopped.
-    private static List<Report.Row> describeState(PostedReport posted, PendingTurn now, boolean isAlarm, boolean isOutdated) {
-        var time = PendingTurn.formatTime(now.turn().at(), posted.at());
-        var onward = now.isOver() ? "" : " Before you act, read the first alarm's thread, or say `diagnose`.";
-        if (isOutdated && !isAlarm) {
-            return List.of(Report.Row.text("Outdated since " + time + "." + onward));
+        var result = chatCaller.update(edit.posted().message(), edit.toEdit(), 0, now.entry().at());
+        if (result instanceof Result.Later<String>(var pause)) {
+            return chatCaller.timeAfter(pause);
         }
-        var report = "My report of " + PendingTurn.formatTime(posted.at(), now.turn().at()) + " follows.";
-        return List.of(
-                Report.Row.headline(time + " " + now.turn().state()),
-                Report.Row.text(isOutdated ? report + " It is outdated." + onward : report),
-                Report.Row.GAP);
-    }
-
-    private static String describeBriefly(PostedReport posted, PendingTurn now, boolean isOutdated) {
-        var state = now.isOver() ? "Resolved at " : isOutdated ? "Outdated since " : "Last updated at ";
-        return state + PendingTurn.formatTime(now.turn().at(), posted.at()) + ".";
+        if (result instanceof Result.Refused<String> no) {
+            LOG.warn("a message of the watch stays as it is, because its edit was refused: {}", no.error());
+        }
+        memory.storeAlarmThread(alarm, edit.threadAfter(), List.of());
+        return chatCaller.now();
     }
 }

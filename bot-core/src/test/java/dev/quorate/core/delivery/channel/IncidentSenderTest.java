@@ -140,19 +140,26 @@ final class IncidentSenderTest {
     }
 
     @Test
-    void after_somebody_has_deleted_the_alarm_the_next_turn_begins_a_thread() {
-        tells(0, Kind.ALARM, Stage.BEGUN, "down");
-        post.run(Duration.ofSeconds(5));
-        post.chat.standing().clear();
-        tells(10, Kind.STATE, Stage.CHANGED, "down, and taken");
-        tells(20, Kind.DETAIL, Stage.CHANGED, "another cause");
-        post.run(Duration.ofMinutes(2));
+    void a_report_is_outdated_while_a_later_turn_is_held_back() {
+        tells(0, Kind.ALARM, Stage.BEGUN, "no quorum");
+        tells(10, Kind.HELD, Stage.OVER, "over");
+        post.run(Duration.ofSeconds(15));
+        assertThat(inChannel().getFirst().text()).startsWith("02:11:50 UTC over").contains("It is outdated.");
 
-        assertThat(inChannel())
-                .singleElement()
-                .extracting(ScriptedClient.Standing::text)
-                .asString()
-                .contains("another cause");
+        tells(20, Kind.STATE, Stage.CHANGED, "no quorum");
+        post.run(Duration.ofMinutes(1));
+        assertThat(post.chat.standing()).singleElement().extracting(ScriptedClient.Standing::text).asString().doesNotContain("outdated");
+    }
+
+    @Test
+    void a_turn_that_its_thread_refuses_goes_into_the_channel_whole() {
+        tells(0, Kind.ALARM, Stage.BEGUN, "down");
+        tells(10, Kind.DETAIL, Stage.CHANGED, "another cause");
+        post.run(Duration.ofSeconds(5));
+        post.chat.closeThreads();
+        post.run(Duration.ofMinutes(1));
+
+        assertThat(inChannel()).hasSize(2).last().extracting(ScriptedClient.Standing::text).asString().contains("evidence of another cause");
     }
 
     @Test
