@@ -30,7 +30,7 @@ public final class EditOracle {
             "Instead of clicking, mention me and type: .*",
             "Run quorate chat on the bot's machine, read the plan there, and type.*",
             "To say ack, click :\\w+: below\\.",
-            "To approve it, you must give a reason\\."));
+            "(Next: )?To approve it, you must give a reason\\."));
 
     private final ViolationLog violationLog;
     private final Map<String, String> firstVersions = new HashMap<>();

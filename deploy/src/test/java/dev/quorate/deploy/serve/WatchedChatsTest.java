@@ -96,7 +96,7 @@ final class WatchedChatsTest {
     }
 
     @Test
-    void one_message_calls_people_offers_the_cure_outlives_a_restart_and_ends() throws InterruptedException {
+    void an_alarm_calls_people_offers_the_cure_outlives_a_restart_and_gets_its_all_clear() throws InterruptedException {
         cluster.wipeMemberData(2);
         try (var _ = new Serving()) {
             awaitInAllChats(CAUSE);
@@ -114,16 +114,14 @@ final class WatchedChatsTest {
             var _ = slack.person(ALICE).mentions(SLACK_ROOM, "approve " + plan + " because I am sure");
             Await.until("the refusal", () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "approve " + plan + " because its disk died");
-            awaitInAllChats("Resolved. prod is healthy");
+            awaitInAllChats("It is outdated.");
 
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "quiet prod 2h because we move the rack");
             awaitInAllChats("bob has muted my calls");
         }
-        assertThat(inSlack(CAUSE))
-                .filteredOn(told -> !told.has("thread_ts") && told.toString().contains("Resolved."))
-                .extracting(told -> told.get("ts").getAsString())
-                .containsExactly(id);
-        assertThat(slack.transcript(SLACK_ROOM)).doesNotContain("I detected this");
+        assertThat(slack.message(SLACK_ROOM, id).orElseThrow().toString())
+                .containsSubsequence("Resolved.", "I detected this", CAUSE);
+        assertThat(inSlack("Impact:")).singleElement().asString().contains("<@" + ALICE + ">");
         assertThat(slack.violations()).isEmpty();
         assertThat(discord.violations()).isEmpty();
         assertThat(record("list")).contains("Mute calls about prod until", "bob");
@@ -144,18 +142,19 @@ final class WatchedChatsTest {
             awaitInAllChats("bob has been working on it");
 
             cluster.kill(3);
-            awaitInAllChats("prod is without quorum");
+            awaitInAllChats("acknowledged an earlier call");
             var inDiscord = discord.messages(DISCORD_ROOM).stream()
                     .filter(message -> message.toString().contains("prod is without quorum"))
+                    .filter(message -> message.toString().contains(button))
                     .findFirst()
                     .orElseThrow();
             var _ = discord.person(DISCORD_ALICE)
                     .clicks(DISCORD_ROOM, inDiscord.path("id").asText(), button);
-            awaitInAllChats("alice takes over from bob");
+            awaitInAllChats("alice has taken this incident");
             mattermost.clicksReaction("carol");
-            awaitInAllChats("carol takes over from alice");
+            awaitInAllChats("carol has taken this incident");
             var _ = slack.person(BOB).writes(SLACK_ROOM, inSlack.get("ts").getAsString(), "ack prod");
-            awaitInAllChats("bob takes over from carol");
+            Await.until("the answer", () -> !inSlack("bob takes over from carol").isEmpty());
 
             awaitInAllChats("I cannot page anybody");
             alertmanager.hangs = false;
@@ -186,7 +185,7 @@ final class WatchedChatsTest {
             cluster.revive(3);
             awaitInAllChats("Resolved. prod is healthy");
         }
-        assertThat(inSlack("prod is")).hasSize(1);
+        assertThat(inSlack("I detected this")).hasSize(1);
         assertThat(slack.violations()).isEmpty();
         assertThat(discord.violations()).isEmpty();
     }
