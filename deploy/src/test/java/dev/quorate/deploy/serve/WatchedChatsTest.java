@@ -238,7 +238,7 @@ final class WatchedChatsTest {
 
     private boolean isInAllChats(String words) {
         return !inSlack(words).isEmpty()
-                && discord.messages(DISCORD_ROOM).toString().contains(words)
+                && discord.transcript(DISCORD_ROOM).contains(words)
                 && mattermost.told().toString().replace("\\", "").contains(words);
     }
 
