@@ -1,5 +1,10 @@
 package dev.quorate.contract;
 
+import dev.quorate.core.delivery.channel.Edit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.TextEscaper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Origin;
@@ -56,6 +61,32 @@ public abstract class RenderingContract<M> {
 
     /// Fails if the chat would do more than show the text, or if the message exceeds one of the chat's limits.
     protected abstract void isSafe(M message);
+
+    /// Returns a text that has all words of the message.
+    protected String textOf(M message) {
+        return String.valueOf(message);
+    }
+
+    @Test
+    void the_state_on_top_pushes_no_row_out_of_an_alarm_of_any_length() {
+        var state = List.of(Report.Row.headline("Resolved. " + "all is well ".repeat(25)));
+        var rows = new ArrayList<>(List.of(Report.Row.headline("down")));
+        var hostile = hostile();
+        while (rows.size() < 300) {
+            rows.add(Report.Row.text("row" + rows.size() + "x " + TextEscaper.truncate(hostile.get(), 40)));
+            var alarm = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, Report.of(rows), List.of());
+            var posted = textOf(rendering().renderNotice(alarm).message());
+            var edited = new Edit.StateOnTop<M>(state, "Resolved at 02:11:40 UTC.", alarm).render(rendering()).orElseThrow();
+
+            if (textOf(edited).contains("all is well")) {
+                // The short label has room beyond these limits.
+                isSafe(edited);
+            }
+            var facts = Pattern.compile("row\\d+x").matcher(posted).results().map(MatchResult::group).toList();
+            assertThat(facts).isNotEmpty();
+            assertThat(textOf(edited)).contains("Resolved").contains(facts);
+        }
+    }
 
     @Test
     void no_line_of_a_host_works_or_breaks_a_limit() {

@@ -70,6 +70,27 @@ abstract class ChannelLogContract {
     }
 
     @Test
+    void a_muted_cluster_keeps_its_log_in_the_thread_and_mentions_nobody() throws IOException, InterruptedException {
+        play("muted", EVENING, (night, softly) -> {
+            night.cluster.kill(2);
+            night.seconds(40);
+            night.asks("alice", "quiet prod 1h because we move the rack");
+            night.cluster.kill(3);
+            night.seconds(60);
+            night.cluster.revive(2);
+            night.cluster.revive(3);
+            night.seconds(60);
+
+            var channel = night.channel();
+            var alarm = channel.alarmOf(night.incident());
+            softly.assertThat(alarm.thread()).anyMatch(post -> post.says("without quorum"));
+            softly.assertThat(channel.fromBot()).noneMatch(post -> post.says("without quorum"));
+            softly.assertThat(channel.fromBot().getLast().text()).contains("Resolved", "no quorum");
+            softly.assertThat(channel.allFromBot()).filteredOn(post -> !post.mentions().isEmpty()).containsExactly(alarm);
+        });
+    }
+
+    @Test
     void an_ordinary_replacement_is_an_alarm_a_card_and_an_all_clear() throws IOException, InterruptedException {
         play("replacement", EVENING, (night, softly) -> {
             night.cluster.wipeMemberData(2);

@@ -223,6 +223,9 @@ public final class ChannelSender<M> {
     private List<OutboxEntry> leadingLineEntries() {
         var first = new ArrayList<OutboxEntry>();
         for (var item : sendQueue) {
+            if (item instanceof QueuedItem.Journal(_, var log) && logs.isLate(log)) {
+                continue;
+            }
             if (first.size() == LineBatch.MAX_ENTRIES || !(item instanceof QueuedItem.Line(var entry))) {
                 break;
             }

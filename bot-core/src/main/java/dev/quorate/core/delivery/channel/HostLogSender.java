@@ -45,7 +45,7 @@ final class HostLogSender<M> {
 
     /// Posts the message of a log. Returns empty once it is posted, or never will be.
     Optional<Instant> postFirstMessage(PendingHostLog log) {
-        return liveLog.hasMessage(log)
+        return liveLog.hasMessage(log) || isLate(log)
                 ? Optional.empty()
                 : Optional.of(liveLog.sendNext(log)).filter(next -> !next.equals(NextTurn.NEVER));
     }
@@ -54,9 +54,21 @@ final class HostLogSender<M> {
     /// due.
     Optional<Instant> announceLateLogs(RunId run) {
         var ofRun = pendingLogs.stream()
-                .filter(log -> log.source().run().equals(run) && log.hasStepEnded() && liveLog.isTooLateToStart(log))
+                .filter(log -> log.source().run().equals(run) && log.hasStepEnded() && isLate(log))
                 .toList();
         return ofRun.isEmpty() ? Optional.empty() : fileUploader.announceLateLogs(ofRun);
+    }
+
+    /// Whether a log gets no message of its own. Once one of a run is too late, the finished ones after it share its
+    /// message and its file, so that an outage of the chat ends with one of each.
+    boolean isLate(PendingHostLog log) {
+        if (liveLog.isTooLateToStart(log)) {
+            return true;
+        }
+        var earlier = pendingLogs.stream()
+                .takeWhile(other -> !other.equals(log))
+                .filter(other -> other.source().run().equals(log.source().run()));
+        return log.hasStepEnded() && earlier.anyMatch(liveLog::isTooLateToStart) && !liveLog.hasMessage(log);
     }
 
     /// After a restart, the end of a step may already be posted while its log is not.
@@ -95,7 +107,7 @@ final class HostLogSender<M> {
     Instant sendNext() {
         var next = NextTurn.NEVER;
         for (var log : List.copyOf(pendingLogs)) {
-            var turn = liveLog.sendNext(log);
+            var turn = isLate(log) ? NextTurn.NEVER : liveLog.sendNext(log);
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
@@ -103,7 +115,7 @@ final class HostLogSender<M> {
         }
         var over = pendingLogs.stream()
                 .filter(PendingHostLog::hasStepEnded)
-                .takeWhile(log -> log.isFinished || liveLog.isTooLateToStart(log))
+                .takeWhile(log -> log.isFinished || isLate(log))
                 .toList();
         return over.isEmpty() ? next : NextTurn.earlierOf(next, fileUploader.sendNext(over, pendingLogs::removeAll));
     }

@@ -21,7 +21,7 @@ record LiveLogSender<M>(
 
     /// Posts or updates the message of a log. Returns the time of the next turn: never if there is nothing to do.
     Instant sendNext(PendingHostLog log) {
-        if (log.isFinished || isTooLateToStart(log)) {
+        if (log.isFinished) {
             return NextTurn.NEVER;
         }
         if (log.hasStepEnded()) {
@@ -46,7 +46,7 @@ record LiveLogSender<M>(
 
     /// Checks whether the log was never shown live and it is too late to start.
     boolean isTooLateToStart(PendingHostLog log) {
-        return !hasMessage(log) && late.isLate(log.lastEntryTime());
+        return late.isLate(log.lastEntryTime()) && !hasMessage(log);
     }
 
     boolean hasMessage(PendingHostLog log) {

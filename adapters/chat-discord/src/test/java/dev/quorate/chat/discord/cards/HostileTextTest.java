@@ -32,6 +32,11 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
     private static final String BOB = "80351110224678912";
 
     @Override
+    protected String textOf(MessageCreateData message) {
+        return message.toData().toString();
+    }
+
+    @Override
     protected ChatRenderer<MessageCreateData> rendering() {
         return RENDERING;
     }
