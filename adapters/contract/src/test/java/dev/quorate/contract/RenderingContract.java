@@ -1,10 +1,5 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.delivery.channel.Edit;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import dev.quorate.core.finding.Report;
-import dev.quorate.core.notice.TextEscaper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Origin;
@@ -14,15 +9,18 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.channel.Edit;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -37,6 +35,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -76,13 +76,19 @@ public abstract class RenderingContract<M> {
             rows.add(Report.Row.text("row" + rows.size() + "x " + TextEscaper.truncate(hostile.get(), 40)));
             var alarm = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, Report.of(rows), List.of());
             var posted = textOf(rendering().renderNotice(alarm).message());
-            var edited = new Edit.StateOnTop<M>(state, "Resolved at 02:11:40 UTC.", alarm).render(rendering()).orElseThrow();
+            var edited = new Edit.StateOnTop<M>(state, "Resolved at 02:11:40 UTC.", alarm)
+                    .render(rendering())
+                    .orElseThrow();
 
             if (textOf(edited).contains("all is well")) {
                 // The short label has room beyond these limits.
                 isSafe(edited);
             }
-            var facts = Pattern.compile("row\\d+x").matcher(posted).results().map(MatchResult::group).toList();
+            var facts = Pattern.compile("row\\d+x")
+                    .matcher(posted)
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
             assertThat(facts).isNotEmpty();
             assertThat(textOf(edited)).contains("Resolved").contains(facts);
         }

@@ -112,7 +112,8 @@ final class IncidentLog {
 
     /// A muted cluster keeps its log in the thread, and mentions nobody.
     private boolean isMuted() {
-        return !incidents.cluster().isEmpty() && quiets.quietUntil(new ClusterName(incidents.cluster())).isPresent();
+        return !incidents.cluster().isEmpty()
+                && quiets.quietUntil(new ClusterName(incidents.cluster())).isPresent();
     }
 
     private static boolean isReminder(Incident incident, PostedNotice message) {
@@ -143,7 +144,9 @@ final class IncidentLog {
         var plain = ended.get();
         var report = summary.map(one -> TurnText.reportAllClear(TurnText.headlineOf(plain), one))
                 .orElse(plain);
-        var called = isMuted() ? List.<String>of() : incident.map(IncidentLog::listCalled).orElse(List.of());
+        var called = isMuted()
+                ? List.<String>of()
+                : incident.map(IncidentLog::listCalled).orElse(List.of());
         tell(message.topic(), next.history(), new Entry(next.kind(), Stage.OVER, at, report, called), incident);
         if (next.kind().isReport() && summary.isPresent() && hasOutageOrRun(summary.get())) {
             var timeline = report.attaching(PostmortemMarkdown.toAttachment(Postmortem.of(summary.get())));

@@ -75,7 +75,8 @@ final class TurnText {
     }
 
     static String describeCallDelay() {
-        return "I have called nobody this time. I will if it lasts " + Amounts.duration(FaultEscalator.RELAPSE_CALL_DELAY) + ".";
+        return "I have called nobody this time. I will if it lasts "
+                + Amounts.duration(FaultEscalator.RELAPSE_CALL_DELAY) + ".";
     }
 
     static String describeFlapping() {

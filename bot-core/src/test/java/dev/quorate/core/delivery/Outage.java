@@ -72,7 +72,10 @@ public final class Outage {
                 .map(ScriptedClient.Standing::text)
                 .toList();
         assertThat(texts.getFirst()).startsWith("card run-" + channel + " done");
-        assertThat(texts.stream().filter(text -> !text.startsWith("file")).toList().getLast())
+        assertThat(texts.stream()
+                        .filter(text -> !text.startsWith("file"))
+                        .toList()
+                        .getLast())
                 .isEqualTo("line run-" + channel + " done");
         assertThat(texts)
                 .anyMatch(text -> text.matches("I could not reach Chat from 02:11:.. UTC to 03:1.:.. UTC\\. .*"));

@@ -86,7 +86,9 @@ abstract class ChannelLogContract {
             softly.assertThat(alarm.thread()).anyMatch(post -> post.says("without quorum"));
             softly.assertThat(channel.fromBot()).noneMatch(post -> post.says("without quorum"));
             softly.assertThat(channel.fromBot().getLast().text()).contains("Resolved", "no quorum");
-            softly.assertThat(channel.allFromBot()).filteredOn(post -> !post.mentions().isEmpty()).containsExactly(alarm);
+            softly.assertThat(channel.allFromBot())
+                    .filteredOn(post -> !post.mentions().isEmpty())
+                    .containsExactly(alarm);
         });
     }
 

@@ -154,7 +154,8 @@ final class WatchedChatsTest {
             mattermost.clicksReaction("carol");
             awaitInAllChats("carol has taken this incident");
             var _ = slack.person(BOB).writes(SLACK_ROOM, inSlack.get("ts").getAsString(), "ack prod");
-            Await.until("the answer", () -> !inSlack("bob takes over from carol").isEmpty());
+            Await.until(
+                    "the answer", () -> !inSlack("bob takes over from carol").isEmpty());
 
             awaitInAllChats("I cannot page anybody");
             alertmanager.hangs = false;

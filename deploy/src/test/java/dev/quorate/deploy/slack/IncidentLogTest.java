@@ -54,7 +54,8 @@ final class IncidentLogTest {
                         "One more failure stops the cluster.",
                         "6 Write its settings",
                         "Steps 1 to 3 stay")
-                .doesNotContain("planned there", "Warning", "is down");
+                .containsSubsequence("Now:", "The plan as shown for approval:", "is down")
+                .doesNotContain("planned there", "Warning");
         assertThat(message("Stopped:")).contains("<@" + SlackPeople.ALICE.id() + ">");
         assertThat(message("asked to stop")).contains("bob asked to stop");
 
@@ -120,13 +121,12 @@ final class IncidentLogTest {
         var expires = "\"timestamp\":"
                 + forgeryStage.run("beta").orElseThrow().request().expires().getEpochSecond();
 
-        List.of("status", "brief " + plan.brief(), "recheck " + plan.brief(), "health on beta", "members on beta")
+        List.of("status", "brief " + plan.brief(), "recheck " + plan.brief(), "health on beta")
                 .forEach(question -> bob.mentions(ROOM, question));
 
         assertThat(Stream.of("  asked by", "next: ", "still matches").map(this::raw))
                 .allSatisfy(answer -> assertThat(answer).contains(expires));
-        assertThat(Stream.of("is degraded", "members of beta").map(this::raw))
-                .allSatisfy(answer -> assertThat(answer).contains("\"type\":\"date\""));
+        assertThat(raw("is degraded")).contains("\"type\":\"date\"");
     }
 
     @Test

@@ -143,7 +143,8 @@ final class AlarmThreadSender<M> {
     }
 
     private boolean isInChannel(List<PendingTurn> batch) {
-        return attempt != Attempt.WHOLE || batch.stream().anyMatch(turn -> turn.kind().isInChannel());
+        return attempt != Attempt.WHOLE
+                || batch.stream().anyMatch(turn -> turn.kind().isInChannel());
     }
 
     /// The newest report of the batch is the message. It mentions nobody for a fault that is over, unless they were
@@ -266,7 +267,8 @@ final class AlarmThreadSender<M> {
             latest = Optional.empty();
             return chatCaller.now();
         }
-        var result = chatCaller.update(edit.posted().message(), edit.toEdit(), 0, now.entry().at());
+        var result = chatCaller.update(
+                edit.posted().message(), edit.toEdit(), 0, now.entry().at());
         if (result instanceof Result.Later<String>(var pause)) {
             return chatCaller.timeAfter(pause);
         }

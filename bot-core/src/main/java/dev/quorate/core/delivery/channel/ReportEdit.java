@@ -1,14 +1,14 @@
 package dev.quorate.core.delivery.channel;
 
-import java.util.ArrayList;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.notice.IncidentTurn;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.quorate.core.notice.Notice;
-import java.util.Optional;
-import dev.quorate.core.finding.Report;
 import dev.quorate.core.delivery.channel.AlarmThread.PostedReport;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.IncidentTurn;
+import dev.quorate.core.notice.Notice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// What one posted report of an incident must show after the latest turn. Pure.
 ///
@@ -19,7 +19,8 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
     static Optional<ReportEdit> findNext(AlarmThread thread, PendingTurn latest) {
         return IntStream.range(0, thread.reports().size())
                 .mapToObj(position -> new ReportEdit(thread, position, latest))
-                .filter(edit -> edit.posted().isKnown() && !edit.hash().equals(edit.posted().lastEdit()))
+                .filter(edit -> edit.posted().isKnown()
+                        && !edit.hash().equals(edit.posted().lastEdit()))
                 .reduce((_, newer) -> newer);
     }
 
@@ -46,7 +47,8 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
 
     /// A button stays only while the latest diagnosis offers it too.
     private List<String> listButtons() {
-        var offered = isOutdated() ? List.<String>of() : latest.notice().report().buttons();
+        var offered =
+                isOutdated() ? List.<String>of() : latest.notice().report().buttons();
         return posted().report().buttons().stream().filter(offered::contains).toList();
     }
 
@@ -65,7 +67,8 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
         if (isSuperseded() && position > 0) {
             return List.of(Report.Row.text("Outdated since " + formatTurnTime() + "." + onward));
         }
-        var report = "My report of " + PendingTurn.formatTime(posted().at(), latest.turn().at()) + " follows.";
+        var report = "My report of "
+                + PendingTurn.formatTime(posted().at(), latest.turn().at()) + " follows.";
         return List.of(
                 Report.Row.headline(formatTurnTime() + " " + latest.turn().state()),
                 Report.Row.text(isOutdated() ? report + " It is outdated." + onward : report),

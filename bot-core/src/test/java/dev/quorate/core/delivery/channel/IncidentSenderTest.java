@@ -144,11 +144,17 @@ final class IncidentSenderTest {
         tells(0, Kind.ALARM, Stage.BEGUN, "no quorum");
         tells(10, Kind.HELD, Stage.OVER, "over");
         post.run(Duration.ofSeconds(15));
-        assertThat(inChannel().getFirst().text()).startsWith("02:11:50 UTC over").contains("It is outdated.");
+        assertThat(inChannel().getFirst().text())
+                .startsWith("02:11:50 UTC over")
+                .contains("It is outdated.");
 
         tells(20, Kind.STATE, Stage.CHANGED, "no quorum");
         post.run(Duration.ofMinutes(1));
-        assertThat(post.chat.standing()).singleElement().extracting(ScriptedClient.Standing::text).asString().doesNotContain("outdated");
+        assertThat(post.chat.standing())
+                .singleElement()
+                .extracting(ScriptedClient.Standing::text)
+                .asString()
+                .doesNotContain("outdated");
     }
 
     @Test
@@ -159,7 +165,12 @@ final class IncidentSenderTest {
         post.chat.closeThreads();
         post.run(Duration.ofMinutes(1));
 
-        assertThat(inChannel()).hasSize(2).last().extracting(ScriptedClient.Standing::text).asString().contains("evidence of another cause");
+        assertThat(inChannel())
+                .hasSize(2)
+                .last()
+                .extracting(ScriptedClient.Standing::text)
+                .asString()
+                .contains("evidence of another cause");
     }
 
     @Test
