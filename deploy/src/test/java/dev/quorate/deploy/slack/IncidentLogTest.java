@@ -62,8 +62,8 @@ final class IncidentLogTest {
         stage.presses(SlackPeople.BOB, plan, Verb.ABORT);
 
         assertThat(card(plan, "Aborted"))
-                .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)")
-                .doesNotContain("can lose 1", "undo:");
+                .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)", "At the end: 🟢🟢 2 of 2")
+                .doesNotContain("undo:");
         assertThat(message("Result:")).contains("Aborted: ", "10.0.1.2 is no longer a member", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
