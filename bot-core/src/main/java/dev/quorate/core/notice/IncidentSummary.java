@@ -67,7 +67,7 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         if (incident.isOpen() && runs.stream().allMatch(one -> one.run().state().isOver())) {
             leftToDo.addFirst("The incident is open. Say `diagnose` for the next step.");
         }
-        var withoutLoss = impact.isServing() && incident.isAssessed()
+        var withoutLoss = impact.isServing() && incident.isAssessed() && hasAllRuns()
                 ? "The record shows no loss of data."
                 : "The record does not say whether data was lost.";
         return new Recap(
@@ -122,8 +122,11 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
                 runs.stream().map(RunRecap::run).filter(RepairsText::isChange).toList();
         return !changes.isEmpty()
                 && changes.stream().allMatch(run -> run.state().isOver() && run.state() != RunState.DONE)
-                && incident.requestedPlans().stream()
-                        .allMatch(plan -> runOf(plan).isPresent());
+                && hasAllRuns();
+    }
+
+    private boolean hasAllRuns() {
+        return incident.requestedPlans().stream().allMatch(plan -> runOf(plan).isPresent());
     }
 
     /// Returns the facts by their headings; none is empty.

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.watch;
 
+import dev.quorate.core.run.RunId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Quorum;
@@ -67,6 +68,16 @@ final class RecapTest {
         bot.seconds(20);
 
         assertThat(brief()).contains("Reads and writes have worked since " + Utc.clock(back));
+    }
+
+    @Test
+    void a_plan_that_cannot_be_read_may_have_lost_data() {
+        var asked = new IncidentEvent.PlanAsked(new RunId("20261122-020100-7f3a91c2"), "7f3a91c2", "recover", "alice");
+        var incident = OPENED.with(AT, found()).with(AT, asked).with(AT, new IncidentEvent.Closed(AT, "healthy"));
+
+        assertThat(new IncidentSummary(incident, List.of()).recap().data())
+                .first()
+                .isEqualTo("The record does not say whether data was lost.");
     }
 
     @Test
