@@ -73,11 +73,6 @@ public record Incident(List<IncidentEntry> entries) {
         return Stream.concat(Stream.of(opened().since()), entries.stream().map(IncidentEntry::at));
     }
 
-    /// The time of day, with its date unless it and all events lie on the same date.
-    public String formatTime(Instant at) {
-        return TimeFormat.of(listTimes()).format(at);
-    }
-
     public Optional<Diagnosed> diagnosis() {
         return lastEventOf(Diagnosed.class).map(TimedEvent::event);
     }

@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.watch;
 
-import dev.quorate.core.run.RunId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Quorum;
@@ -10,6 +9,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Service;
+import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.RunRecap;
@@ -17,6 +17,7 @@ import dev.quorate.core.postmortem.Postmortem;
 import dev.quorate.core.postmortem.TimelineRow;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -175,8 +176,8 @@ final class RecapTest {
                 .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""));
         var summary = new IncidentSummary(incident.with(next, new IncidentEvent.Closed(next, "")), List.of());
 
-        assertThat(incident.formatTime(AT)).isEqualTo("02:00:00 UTC");
-        assertThat(incident.formatTime(next)).isEqualTo("2026-11-23 00:01:00 UTC");
+        assertThat(TimeFormat.of(incident.listTimes()).format(AT)).isEqualTo("02:00:00 UTC");
+        assertThat(TimeFormat.of(incident.listTimes()).format(next)).isEqualTo("2026-11-23 00:01:00 UTC");
         assertThat(List.of(
                                 summary.recapLines(),
                                 summary.facts(),

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.IncidentTurn.Kind;
 import dev.quorate.core.notice.Notice;
@@ -9,6 +9,7 @@ import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A turn of an incident that waits for a channel, and how one or several of them read as a message.
 record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn) {
@@ -45,7 +46,7 @@ record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn)
 
     /// A time has its date if the incident has begun on another day.
     static String formatTime(Instant at, Instant began) {
-        return Utc.date(at).equals(Utc.date(began)) ? Utc.clock(at) : Utc.day(at);
+        return TimeFormat.of(Stream.of(began)).format(at);
     }
 
     String summaryWithTime(Instant began) {
