@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
@@ -37,6 +38,8 @@ public final class ScriptedHost implements AutoCloseable {
 
     /// A deadline that is meant to expire, but only after the command has reached a host that is connected already.
     public static final Duration TIME_TO_BEGIN = Duration.ofSeconds(4);
+
+    private static final String KEEPALIVE = "keepalive@openssh.com";
 
     private final Path directory;
     private final KeyPair userKey = keyPair();
@@ -125,6 +128,16 @@ public final class ScriptedHost implements AutoCloseable {
             } catch (IOException e) {
                 // Nobody listens any more.
             }
+        }
+
+        /// Waits until the client has read all that the host has sent. It handles packets in order, so its answer to
+        /// a keepalive proves that.
+        public void awaitClient() throws IOException {
+            var session = channel.getSession();
+            var keepalive = session.createBuffer(SshConstants.SSH_MSG_GLOBAL_REQUEST);
+            keepalive.putString(KEEPALIVE);
+            keepalive.putBoolean(true);
+            var _ = session.request(KEEPALIVE, keepalive, Await.DEADLINE);
         }
 
         /// Breaks the connection like a power loss, except that the client is notified.

@@ -36,18 +36,13 @@ final class SlowSudoTest {
     void a_host_whose_sudo_waits() throws Exception {
         data = Files.createDirectories(directory.toRealPath().resolve("etcd2"));
         Files.createDirectory(data.resolve("member"));
-        var programs = Files.createDirectory(directory.resolve("bin"));
-        var sudo = programs.resolve("sudo");
+        var sudo = Files.createDirectory(programs()).resolve("sudo");
         Files.writeString(sudo, "#!/bin/sh\nread -r answer < " + answer() + "\nshift\nexec \"$@\"\n");
         Files.setPosixFilePermissions(sudo, PosixFilePermissions.fromString("rwx------"));
         assertThat(new ProcessBuilder("mkfifo", answer().toString()).start().waitFor())
                 .isZero();
         host = new ScriptedHost(directory);
-        host.behaveFromTheStart(shell -> {
-            asked.countDown();
-            shell.runForReal(programs + ":" + System.getenv("PATH"), shell.in()::transferTo);
-            ended.countDown();
-        });
+        host.behaveFromTheStart(this::runWithSlowSudo);
         hosts = new SshHosts(host.settings(), new TestClock());
     }
 
@@ -77,8 +72,14 @@ final class SlowSudoTest {
         nothingHappened();
     }
 
+    /// The connection breaks only after the client has read sshd's answer to `exec`. sshj can miss an earlier break,
+    /// and then waits for that answer until its deadline.
     @Test
     void an_act_whose_connection_broke_meanwhile_never_happens() throws Exception {
+        host.behaveFromTheStart(shell -> {
+            shell.awaitClient();
+            runWithSlowSudo(shell);
+        });
         var breaking = Thread.ofVirtual().start(() -> {
             Await.latch("sudo is asked", asked);
             hosts.close();
@@ -89,6 +90,12 @@ final class SlowSudoTest {
         nothingHappened();
     }
 
+    private void runWithSlowSudo(ScriptedHost.Shell shell) throws IOException {
+        asked.countDown();
+        shell.runForReal(programs() + ":" + System.getenv("PATH"), shell.in()::transferTo);
+        ended.countDown();
+    }
+
     private void nothingHappened() {
         Await.latch("the command ends", ended);
         assertThat(data.resolve("member")).exists();
@@ -97,6 +104,10 @@ final class SlowSudoTest {
 
     private CallOutcome setAside(Duration deadline) {
         return hosts.execute(new Action.SetAside(ScriptedHost.ADDRESS, data.toString(), "x1"), deadline);
+    }
+
+    private Path programs() {
+        return directory.resolve("bin");
     }
 
     private Path answer() {
