@@ -73,7 +73,7 @@ record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn)
         var excess = lines.size() - 2 * LISTED_AT_EACH_END;
         if (excess > 1) {
             lines.subList(LISTED_AT_EACH_END, LISTED_AT_EACH_END + excess).clear();
-            lines.add(LISTED_AT_EACH_END, "\u2022 " + excess + " more turns are in the `postmortem`.");
+            lines.add(LISTED_AT_EACH_END, "\u2022 " + excess + " more turns are not listed.");
         }
         lines.addFirst("I could not post here in time, so you have missed this:");
         lines.add("");

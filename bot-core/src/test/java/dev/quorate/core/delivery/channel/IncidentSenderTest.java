@@ -128,6 +128,26 @@ final class IncidentSenderTest {
     }
 
     @Test
+    void a_long_account_lists_its_first_and_last_turns_and_counts_the_others() {
+        post.chat.script(_ -> ScriptedClient.Fate.UNREACHED);
+        tells(0, Kind.ALARM, Stage.BEGUN, "state 1");
+        for (var turn = 2; turn <= 11; turn++) {
+            tells(turn, Kind.DETAIL, Stage.CHANGED, "state " + turn);
+        }
+        tells(20, Kind.NEWS, Stage.OVER, "over");
+        post.run(Duration.ofMinutes(8));
+        post.chat.script(_ -> ScriptedClient.Fate.WELL);
+        post.run(Duration.ofMinutes(20));
+
+        assertThat(inChannel())
+                .singleElement()
+                .extracting(ScriptedClient.Standing::text)
+                .asString()
+                .containsSubsequence("state 1", "state 4", "3 more turns are not listed.", "state 8", "state 11")
+                .doesNotContain("state 5", "state 6", "state 7", "postmortem");
+    }
+
+    @Test
     void a_refused_edit_leaves_the_alarm_as_it_is_and_holds_up_no_turn() {
         post.chat.refuse("utdated", new Result.Refused<>("blocked", "", Result.Scope.UNCLEAR));
         tellsANight();
