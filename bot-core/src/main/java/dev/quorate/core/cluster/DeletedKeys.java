@@ -79,7 +79,17 @@ public record DeletedKeys(
     /// - `existing`: they exist now. For `revert keys`, they are already as they were
     /// - `terminating`: Kubernetes had begun to delete them
     /// - `tooLarge`: etcd's `max-request-bytes` has no room for them in a transaction
-    public record LeftOut(long existing, long leased, long terminating, long tooLarge) {}
+    /// - `unsafeObjects`: sentences on the Kubernetes objects whose write would cost something that is alive
+    public record LeftOut(long existing, long leased, long terminating, long tooLarge, List<String> unsafeObjects) {
+
+        public LeftOut {
+            unsafeObjects = List.copyOf(unsafeObjects);
+        }
+
+        public LeftOut(long existing, long leased, long terminating, long tooLarge) {
+            this(existing, leased, terminating, tooLarge, List.of());
+        }
+    }
 
     /// What the objects among the keys need.
     ///

@@ -9,33 +9,26 @@ import java.util.stream.Stream;
 
 /// What a value tells of the Kubernetes object in it. Built-in objects are stored as protobuf, behind the bytes
 /// `k8s\0`. Custom resources are stored as JSON. An object that is encrypted at rest shows nothing but that.
+///
+/// The numbers of the fields are those of Kubernetes' `generated.proto` files. A text that cannot be read is empty.
 public record KubernetesValue(ByteBuffer value) {
 
     private static final String PROTOBUF_START = "k8s\0";
     private static final String ENCRYPTED_START = "k8s:enc:";
-
-    /// The fields `raw` of `runtime.Unknown`, `metadata` of every object, and two of `ObjectMeta`.
-    private static final int RAW_FIELD = 2;
-
-    private static final int METADATA_FIELD = 1;
-    private static final int DELETION_TIME_FIELD = 9;
-    private static final int OWNERS_FIELD = 13;
-
-    /// The field `spec` of a Service and of a claim, and what it has for each.
-    private static final int SPEC_FIELD = 2;
-
-    private static final int PORTS_FIELD = 1;
-    private static final int CLUSTER_IP_FIELD = 3;
-    private static final int NODE_PORT_FIELD = 5;
-    private static final int VOLUME_NAME_FIELD = 3;
 
     /// As in `k8s:enc:aescbc:v1:key1:`.
     private static final Pattern ENCRYPTION_HEADER = Pattern.compile("(?:[^:]*:){5}");
 
     private static final int MAX_HEADER_BYTES = 256;
 
+    /// An entry of `ownerReferences`.
+    public record Owner(String kind, String name, String uid) {}
+
+    /// The `claimRef` of a volume.
+    public record Claim(String namespace, String name, String uid) {}
+
     public boolean isObject() {
-        return startsWith(PROTOBUF_START) || isEncrypted() || (isJsonObject() && hasJsonMetadata("\""));
+        return startsWith(PROTOBUF_START) || isEncrypted() || !metadata().isEmpty();
     }
 
     public boolean isEncrypted() {
@@ -44,93 +37,110 @@ public record KubernetesValue(ByteBuffer value) {
 
     /// Whether its deletion has begun. Kubernetes would complete that as soon as the object is there.
     public boolean isTerminating() {
-        return hasMetadata(DELETION_TIME_FIELD, "\"deletionTimestamp\":\"");
+        return !metadata().get(9, "deletionTimestamp").text().isEmpty();
     }
 
-    public boolean hasOwner() {
-        return hasMetadata(OWNERS_FIELD, "\"ownerReferences\":[{");
+    public String kind() {
+        var type = startsWith(PROTOBUF_START) ? envelope().get(1, "typeMeta") : object();
+        return type.get(2, "kind").text();
+    }
+
+    public String namespace() {
+        return metadata().get(3, "namespace").text();
+    }
+
+    public String uid() {
+        return metadata().get(5, "uid").text();
+    }
+
+    public List<Owner> listOwners() {
+        return metadata().list(13, "ownerReferences").stream()
+                .map(owner -> new Owner(
+                        owner.get(1, "kind").text(),
+                        owner.get(3, "name").text(),
+                        owner.get(4, "uid").text()))
+                .toList();
+    }
+
+    /// False if either is encrypted.
+    public boolean hasSpecOf(KubernetesValue other) {
+        return !isEncrypted() && !other.isEncrypted() && spec().equals(other.spec());
     }
 
     /// Returns the start of an encrypted value, which names the provider and the key.
     public Optional<String> findEncryptionHeader() {
-        var start = ENCRYPTION_HEADER.matcher(
-                toText(value.slice(value.position(), Math.min(value.remaining(), MAX_HEADER_BYTES))));
+        var start = ENCRYPTION_HEADER.matcher(StandardCharsets.ISO_8859_1.decode(
+                value.slice(value.position(), Math.min(value.remaining(), MAX_HEADER_BYTES))));
         return isEncrypted() && start.lookingAt() ? Optional.of(start.group()) : Optional.empty();
     }
 
     /// Returns the cluster IP and the node ports, if this is a Service.
     public List<String> listServiceAddresses() {
-        var spec = readObjectField(SPEC_FIELD);
-        var nodePorts = ProtobufFields.readRepeated(spec, PORTS_FIELD).stream()
-                .map(port -> Long.toString(ProtobufFields.of(port).number(NODE_PORT_FIELD)));
-        return Stream.concat(Stream.of(toText(ProtobufFields.of(spec).bytes(CLUSTER_IP_FIELD))), nodePorts)
+        var nodePorts = spec().list(1, "ports").stream().map(port -> Long.toString(port.number(5, "nodePort")));
+        return Stream.concat(Stream.of(spec().get(3, "clusterIP").text()), nodePorts)
                 .filter(address -> !List.of("", "None", "0").contains(address))
                 .toList();
     }
 
     /// Returns the name of its volume, if this is a claim that is bound.
     public Optional<String> findClaimedVolume() {
-        return Optional.of(toText(ProtobufFields.of(readObjectField(SPEC_FIELD)).bytes(VOLUME_NAME_FIELD)))
-                .filter(name -> !name.isEmpty());
+        return Optional.of(spec().get(3, "volumeName").text()).filter(name -> !name.isEmpty());
     }
 
-    /// Empty unless the object is stored as protobuf.
-    private ByteBuffer readObjectField(int field) {
-        if (!startsWith(PROTOBUF_START)) {
-            return ByteBuffer.allocate(0);
-        }
-        var envelope = value.duplicate().position(value.position() + PROTOBUF_START.length());
-        return ProtobufFields.of(ProtobufFields.of(envelope).bytes(RAW_FIELD)).bytes(field);
+    /// Returns its claim, if this is a volume that is or was bound. A claim without a UID is only a reservation.
+    public Optional<Claim> findClaim() {
+        var claim = spec().get(4, "claimRef");
+        var uid = claim.get(4, "uid").text();
+        return uid.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Claim(
+                        claim.get(2, "namespace").text(), claim.get(3, "name").text(), uid));
     }
 
-    private static String toText(ByteBuffer bytes) {
-        return StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+    /// Whether this volume keeps its disk when its claim is gone.
+    public boolean isRetained() {
+        return spec().get(5, "persistentVolumeReclaimPolicy").text().equals("Retain");
     }
 
-    private boolean hasMetadata(int field, String json) {
+    /// Whether this Secret is the token of a ServiceAccount. Kubernetes deletes it unless that account has the same
+    /// UID.
+    public boolean isAccountToken() {
+        return object().get(3, "type").text().equals("kubernetes.io/service-account-token");
+    }
+
+    /// Whether this StatefulSet lacks some of the other one's pods, and deletes the claims of the pods that it removes.
+    public boolean deletesClaimsOf(KubernetesValue other) {
+        var policy = spec().get(10, "persistentVolumeClaimRetentionPolicy").get(2, "whenScaled");
+        return policy.text().equals("Delete")
+                && (spec().number(1, "replicas") < other.spec().number(1, "replicas")
+                        || firstOrdinal() != other.firstOrdinal());
+    }
+
+    private long firstOrdinal() {
+        return spec().get(11, "ordinals").number(1, "start");
+    }
+
+    private KubernetesField metadata() {
+        return object().get(1, "metadata");
+    }
+
+    private KubernetesField spec() {
+        return object().get(2, "spec");
+    }
+
+    /// The first key of JSON is `apiVersion` for a custom resource, and else `kind`.
+    private KubernetesField object() {
         if (startsWith(PROTOBUF_START)) {
-            return ProtobufFields.of(readObjectField(METADATA_FIELD))
-                    .bytes(field)
-                    .hasRemaining();
+            return envelope().get(2, "raw");
         }
-        return isJsonObject() && hasJsonMetadata(json);
+        return startsWith("{\"apiVersion\":\"") || startsWith("{\"kind\":\"")
+                ? new KubernetesField(value, true)
+                : KubernetesField.EMPTY;
     }
 
-    /// The API server writes JSON without blanks. The first key is `apiVersion` for a custom resource, and else `kind`.
-    private boolean isJsonObject() {
-        return startsWith("{\"apiVersion\":\"") || startsWith("{\"kind\":\"");
-    }
-
-    /// Only the object's own metadata counts, and not that of a template inside it.
-    private boolean hasJsonMetadata(String field) {
-        var json = toText(value);
-        var depth = 0;
-        var isInMetadata = false;
-
-        for (var at = 0; at < json.length(); at++) {
-            switch (json.charAt(at)) {
-                case '{' -> depth++;
-                case '}' -> depth--;
-                case '"' -> {
-                    if (depth == 1) {
-                        isInMetadata = json.startsWith("\"metadata\":{", at);
-                    } else if (depth == 2 && isInMetadata && json.startsWith(field, at)) {
-                        return true;
-                    }
-                    at = findEndOfString(json, at);
-                }
-                default -> {}
-            }
-        }
-        return false;
-    }
-
-    private static int findEndOfString(String json, int start) {
-        var at = start + 1;
-        while (at < json.length() && json.charAt(at) != '"') {
-            at += json.charAt(at) == '\\' ? 2 : 1;
-        }
-        return at;
+    /// Returns the `runtime.Unknown` around a built-in object.
+    private KubernetesField envelope() {
+        return new KubernetesField(value.duplicate().position(value.position() + PROTOBUF_START.length()), false);
     }
 
     private boolean startsWith(String start) {

@@ -43,7 +43,11 @@ final class ChangedKeyCollector {
     private final Set<Long> deletedLater = new HashSet<>();
     private final Set<Long> returning = new HashSet<>();
     private final Set<Long> overwritten = new HashSet<>();
-    private long deleted;
+
+    /// The Kubernetes objects that have changed again. Only those that are safe to write count as such, because the
+    /// card offers to include them.
+    private final Set<Long> changedObjects = new HashSet<>();
+
     private long asBefore;
     private long changedAgain;
     private long createdObjects;
@@ -65,9 +69,15 @@ final class ChangedKeyCollector {
             differences.forEach(this::decideAbsent);
             before.source().scan(selection, this::isWritten, this::copyEarlierValue);
         }
+        var selected = copier.select(key -> mayPutBack(changedObjects.contains(KeyNameSet.hash(key))));
         var reverted = new DeletedKeys.Reverted(
-                after.revision(), returning.size(), overwritten.size(), deleted, changedAgain, createdObjects);
-        return copier.finish(pattern, before, asBefore, Optional.of(reverted));
+                after.revision(),
+                copier.countUndone(ChangeKind.DELETED),
+                copier.countUndone(ChangeKind.OVERWRITTEN),
+                copier.countUndone(ChangeKind.CREATED),
+                changedAgain,
+                createdObjects);
+        return copier.finish(selected, pattern, before, asBefore, Optional.of(reverted));
     }
 
     private void noteAfter(KeyValueFields stored) throws IOException {
@@ -94,17 +104,20 @@ final class ChangedKeyCollector {
         var name = KeyNameSet.hash(present.name());
         var difference = Objects.requireNonNull(differences.remove(name));
         var value = hashValue(present);
+        var isObject = new KubernetesValue(present.value()).isObject();
+        var hasChangedAgain = value != difference.after() || deletedLater.contains(name);
 
         if (value == difference.before()) {
             asBefore++;
-        } else if (difference.before() == ABSENT && new KubernetesValue(present.value()).isObject()) {
+        } else if (difference.before() == ABSENT && isObject) {
             createdObjects++;
-        } else if (copier.accepts(present) && mayPutBack(name, value != difference.after())) {
+        } else if (copier.accepts(present) && (isObject || mayPutBack(hasChangedAgain))) {
             copier.addReplaced(present);
-            if (difference.before() == ABSENT) {
-                deleted++;
-            } else {
+            if (difference.before() != ABSENT) {
                 overwritten.add(name);
+            }
+            if (isObject && hasChangedAgain) {
+                changedObjects.add(name);
             }
         }
     }
@@ -119,13 +132,12 @@ final class ChangedKeyCollector {
     private void decideAbsent(long name, Difference difference) {
         if (difference.before() == ABSENT) {
             asBefore++;
-        } else if (mayPutBack(name, difference.after() != ABSENT)) {
+        } else if (mayPutBack(difference.after() != ABSENT || deletedLater.contains(name))) {
             returning.add(name);
         }
     }
 
-    private boolean mayPutBack(long name, boolean hasOtherValue) {
-        var hasChangedAgain = hasOtherValue || deletedLater.contains(name);
+    private boolean mayPutBack(boolean hasChangedAgain) {
         changedAgain += hasChangedAgain ? 1 : 0;
         return !hasChangedAgain || request.includesChanged();
     }

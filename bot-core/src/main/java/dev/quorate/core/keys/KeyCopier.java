@@ -2,15 +2,20 @@ package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;
+import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Copies the values of a plan into its file, and counts those that no plan may write or replace.
@@ -24,12 +29,17 @@ final class KeyCopier {
     private final KubernetesInspector objects;
     private final SortedSet<String> firstNames = new TreeSet<>();
 
+    private final Map<ChangeKind, Long> undone = new EnumMap<>(ChangeKind.class);
+
     private int keys;
     private int largestAccepted;
     private int smallestRefused = Integer.MAX_VALUE;
     private long leased;
     private long terminating;
     private long tooLarge;
+
+    /// The plan's file, and sentences on the Kubernetes objects that it lacks.
+    record Selected(DeletedKeys.Copy copy, List<String> unsafeObjects) {}
 
     KeyCopier(KeySelection selection, KeyValueReader etcd, KeyFileWriter file) {
         this.etcd = etcd;
@@ -67,48 +77,87 @@ final class KeyCopier {
 
     /// Adds a key that is absent now.
     void addAbsent(KeyValueFields stored) throws IOException {
-        countKey(stored);
+        countKey();
         file.addWritten(stored);
-        objects.note(stored, true);
     }
 
     /// Adds the present value of a key. The plan deletes that key, unless it gets a replacement.
     void addReplaced(KeyValueFields present) throws IOException {
-        countKey(present);
+        countKey();
         file.addReplaced(present);
     }
 
     void addReplacement(KeyValueFields stored) throws IOException {
         file.addWritten(stored);
-        objects.note(stored, false);
     }
 
-    private void countKey(KeyValueFields stored) throws KeysUnavailable {
+    private void countKey() throws KeysUnavailable {
         if (++keys > DeletedKeys.MAX_KEYS) {
             throw new KeysUnavailable(
                     "More than " + DeletedKeys.MAX_KEYS + " keys would change, which is my limit for one plan.",
                     KeyStager.NARROW_REQUEST);
         }
-        if (firstNames.size() < KeyStager.MAX_NAMES_SHOWN) {
-            firstNames.add(stored.name());
+    }
+
+    /// Ends the copying, and drops the Kubernetes objects that are not safe to write. `isStillWanted` is asked for the
+    /// name of each other object.
+    Selected select(Predicate<String> isStillWanted) throws IOException {
+        try (var copied = file.open()) {
+            var chosen = new BitSet();
+            for (var number = 0; number < copied.size(); number++) {
+                if (!copied.isObject(number)) {
+                    choose(number, copied.read(number), chosen);
+                }
+            }
+            var unsafe = new KubernetesGuard(etcd, copied::read, true)
+                    .writeSafe(copied.listObjects(), (number, change) -> {
+                        if (isStillWanted.test(change.name())) {
+                            choose(number, change, chosen);
+                        }
+                        return chosen.get(number);
+                    });
+            return new Selected(
+                    chosen.cardinality() == keys ? file.commit(keys) : file.commitPart(copied, chosen), unsafe);
         }
     }
 
+    private void choose(int number, KeyFile.Change change, BitSet chosen) {
+        chosen.set(number);
+        objects.note(change);
+        undone.merge(
+                ChangeKind.between(
+                        change.written().isPresent(), change.replaced().isPresent()),
+                1L,
+                Long::sum);
+        if (firstNames.size() < KeyStager.MAX_NAMES_SHOWN) {
+            firstNames.add(change.name());
+        }
+    }
+
+    /// Returns how many of the selected keys undo a change of this kind.
+    long countUndone(ChangeKind kind) {
+        return undone.getOrDefault(kind, 0L);
+    }
+
     /// `existing` is the number of keys that the caller has left alone, because they need no write.
-    KeyStager.Staged finish(KeyPattern pattern, PastKeys past, long existing, Optional<DeletedKeys.Reverted> reverted)
+    KeyStager.Staged finish(
+            Selected selected,
+            KeyPattern pattern,
+            PastKeys past,
+            long existing,
+            Optional<DeletedKeys.Reverted> reverted)
             throws IOException {
         var warnings = Stream.concat(past.warnings().stream(), objects.readWarnings().stream())
                 .toList();
-        var kubernetes = objects.readFacts();
         var found = new DeletedKeys(
                 pattern,
                 past.revision(),
                 past.origin(),
                 past.source() instanceof HistoryKeySource,
                 warnings,
-                file.commit(keys),
-                new DeletedKeys.LeftOut(existing, leased, terminating, tooLarge),
-                kubernetes,
+                selected.copy(),
+                new DeletedKeys.LeftOut(existing, leased, terminating, tooLarge, selected.unsafeObjects()),
+                objects.readFacts(),
                 past.at(),
                 reverted);
         return new KeyStager.Staged(found, List.copyOf(firstNames));

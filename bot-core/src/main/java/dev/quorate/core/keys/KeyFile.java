@@ -19,10 +19,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// The keys and values of one plan, in a file whose SHA-256 the plan names. Each record is its length in four
 /// bytes, and then an `mvccpb.KeyValue` with the key, its revision of creation and its value.
@@ -30,25 +31,39 @@ import java.util.stream.Stream;
 /// A record without a `mod_revision` is written. One with it is a value that the plan replaces, and that revision
 /// guards the write. Those come first, and a key that has no other record is deleted.
 ///
-/// The keys are numbered in the order in which they were created. So a Kubernetes namespace is back before its objects,
-/// and an owner before what it owns, which the garbage collector would otherwise delete.
+/// The keys are numbered in the order in which they were created. Journals name them by these numbers.
 final class KeyFile implements Closeable {
 
     /// Far more than etcd takes in one request. A damaged length must not fill the memory.
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
     private static final long NO_RECORD = -1;
+    private static final Place NO_PLACE = new Place(NO_RECORD, NO_RECORD, 0, false);
 
     /// One key before and after the plan. It exists on at least one side.
     record Change(Optional<KeyValueFields> replaced, Optional<KeyValueFields> written) {
 
-        private String name() {
+        String name() {
             return written.or(() -> replaced).orElseThrow().name();
         }
 
-        boolean isKubernetesObject() {
-            return Stream.concat(replaced.stream(), written.stream())
-                    .anyMatch(stored -> new KubernetesValue(stored.value()).isObject());
+        Optional<KubernetesObject> findReplacedObject() {
+            return replaced.flatMap(KubernetesObject::of);
+        }
+
+        Optional<KubernetesObject> findWrittenObject() {
+            return written.flatMap(KubernetesObject::of);
+        }
+
+        /// Whether the two sides are different Kubernetes objects with one name.
+        boolean replacesOtherObject() {
+            return findReplacedObject()
+                    .flatMap(present -> findWrittenObject().filter(earlier -> !earlier.isSameAs(present)))
+                    .isPresent();
+        }
+
+        Change reversed() {
+            return new Change(written, replaced);
         }
 
         KeyValueWriter.Write toWrite() {
@@ -63,7 +78,7 @@ final class KeyFile implements Closeable {
     }
 
     /// The offsets of a key's two records.
-    private record Place(long replaced, long written, long createRevision) {}
+    private record Place(long replaced, long written, long createRevision, boolean isObject) {}
 
     private final RandomAccessFile file;
     private final List<Place> places;
@@ -96,11 +111,12 @@ final class KeyFile implements Closeable {
             }
             var stored = KeyValueFields.of(ByteBuffer.wrap(in.readNBytes(length)));
             var name = KeyNameSet.hash(stored.name());
+            var isObject = new KubernetesValue(stored.value()).isObject();
             if (stored.modRevision() != 0) {
-                unpaired.put(name, new Place(offset, NO_RECORD, stored.createRevision()));
+                unpaired.put(name, new Place(offset, NO_RECORD, stored.createRevision(), isObject));
             } else {
-                var other = unpaired.remove(name);
-                found.add(new Place(other == null ? NO_RECORD : other.replaced(), offset, stored.createRevision()));
+                var other = Objects.requireNonNullElse(unpaired.remove(name), NO_PLACE);
+                found.add(new Place(other.replaced(), offset, stored.createRevision(), isObject || other.isObject()));
             }
             offset += Integer.BYTES + length;
         }
@@ -115,6 +131,15 @@ final class KeyFile implements Closeable {
 
     int size() {
         return places.size();
+    }
+
+    /// Whether the key has a Kubernetes object on either side.
+    boolean isObject(int number) {
+        return places.get(number).isObject();
+    }
+
+    List<Integer> listObjects() {
+        return IntStream.range(0, size()).filter(this::isObject).boxed().toList();
     }
 
     Change read(int number) throws IOException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.BitSet;
 
 /// Writes a [KeyFile]. Closing it before `commit` deletes the file.
 final class KeyFileWriter implements Closeable {
@@ -31,6 +32,7 @@ final class KeyFileWriter implements Closeable {
     private long bytes;
     private long nextCheckAt;
     private boolean isCommitted;
+    private String sha256 = "";
 
     /// `cancel` also ends the writing when the disk gets short.
     KeyFileWriter(KeyFolder folder, Cancellation cancel) throws IOException {
@@ -70,12 +72,41 @@ final class KeyFileWriter implements Closeable {
         bytes += Integer.BYTES + record.size();
     }
 
+    /// Ends the writing, and opens what was written.
+    KeyFile open() throws IOException {
+        out.flush();
+        return new KeyFile(path, sha256());
+    }
+
+    private String sha256() {
+        if (sha256.isEmpty()) {
+            sha256 = Sha256.toHex(digest);
+        }
+        return sha256;
+    }
+
     DeletedKeys.Copy commit(int keys) throws IOException {
         out.flush();
         file.getFD().sync();
         folder.sync();
         isCommitted = true;
-        return new DeletedKeys.Copy(path.toString(), Sha256.toHex(digest), keys, writtenBytes);
+        return new DeletedKeys.Copy(path.toString(), sha256(), keys, writtenBytes);
+    }
+
+    /// Commits another file in place of this one, which has only these keys of the opened one.
+    DeletedKeys.Copy commitPart(KeyFile opened, BitSet numbers) throws IOException {
+        try (var part = new KeyFileWriter(folder, cancel)) {
+            for (var number : numbers.stream().toArray()) {
+                var change = opened.read(number);
+                if (change.replaced().isPresent()) {
+                    part.addReplaced(change.replaced().get());
+                }
+                if (change.written().isPresent()) {
+                    part.addWritten(change.written().get());
+                }
+            }
+            return part.commit(numbers.cardinality());
+        }
     }
 
     @Override

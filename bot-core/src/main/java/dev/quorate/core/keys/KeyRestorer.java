@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 ///
 /// Keys go in batches, one transaction at a time, so that clients' writes get in between. A batch is applied only
 /// if no client has changed any of its keys. Otherwise etcd names those, and the rest go into the next batch.
+/// [KubernetesGuard] chooses among Kubernetes objects, and each goes alone: a watch that breaks amid a revision
+/// resumes after it, and would miss the other objects.
 ///
 /// A [KeyJournal] has each batch before it is sent. So the work can be taken up again after a crash, a stop or a lost
 /// answer, and never repeats a write: [LostAnswerResolver] first settles the one batch without an answer. The journal
@@ -44,8 +46,11 @@ public final class KeyRestorer {
     private final KeyValueWriter etcd;
     private int batchKeys = MAX_BATCH_KEYS;
 
+    /// A revision that the cluster has reached.
+    private long reached;
+
     /// The work ends before its last key.
-    private static final class Halted extends Exception {
+    private static final class Halted extends IOException {
         private static final long serialVersionUID = 1;
 
         private final transient CallOutcome outcome;
@@ -82,26 +87,26 @@ public final class KeyRestorer {
             if (action.isUndo()) {
                 return new CallOutcome.Done(List.of(restorer.undo(KeyFolder.createUndoJournal(path), mayContinue)));
             }
-            restorer.writeAll(mayContinue);
-            return new CallOutcome.Done(List.of(restorer.describeWritten(
-                    action.as(Action.RestoreKeys.class).isPresent() ? "restored" : "reverted")));
+            var leftOut = restorer.writeAll(mayContinue);
+            var verb = action.as(Action.RestoreKeys.class).isPresent() ? "restored" : "reverted";
+            return new CallOutcome.Done(List.of(restorer.describeWritten(verb) + leftOut));
         } catch (Halted e) {
             return e.outcome;
-        } catch (KeyValueReader.Unanswered e) {
+        } catch (KeyValueReader.Unanswered | KeyValueReader.Compacted e) {
             return new CallOutcome.NotNow(e.getMessage() + ".");
         } catch (IOException e) {
             return new CallOutcome.Refused("I cannot use the file " + path + ": " + IoErrorText.describe(e) + ".");
         }
     }
 
-    private String undo(Path undoJournal, BooleanSupplier mayContinue) throws IOException, Halted {
+    private String undo(Path undoJournal, BooleanSupplier mayContinue) throws IOException {
         try (var back = new KeyJournal(undoJournal, file.size())) {
             var restorer = new KeyRestorer(file, back, Optional.of(journal), etcd);
             restorer.settleLostAnswer();
-            restorer.writeAll(mayContinue);
+            var leftOut = restorer.writeAll(mayContinue);
 
             return "I had changed " + Amounts.count(journal.countWritten(), "key") + ", and took "
-                    + back.countWritten() + " back." + describeConflicts(back)
+                    + back.countWritten() + " back." + describeConflicts(back) + leftOut
                     + describeUnknown(
                             journal.countUnknown() + back.countUnknown(),
                             "`changes` shows what has become of such keys.");
@@ -133,47 +138,58 @@ public final class KeyRestorer {
         return journal.isPending(number) && (undone.isEmpty() || undone.get().writtenAt(number) > 0);
     }
 
-    private void writeAll(BooleanSupplier mayContinue) throws IOException, Halted {
-        var revision = etcd.readRevision();
+    /// Returns sentences on the Kubernetes objects that are left out, each with a leading space.
+    private String writeAll(BooleanSupplier mayContinue) throws IOException {
+        reached = etcd.readRevision();
 
         for (var first = 0; first < file.size(); first++) {
-            while (isPending(first)) {
-                if (!mayContinue.getAsBoolean()) {
-                    var all = undone.map(KeyJournal::countWritten).orElse((long) file.size());
-                    throw new Halted(new CallOutcome.NotNow(
-                            "I stopped after " + journal.countWritten() + " of " + Amounts.count(all, "key")));
-                }
-                revision = Math.max(revision, write(readBatch(first), revision));
+            while (isPending(first) && !file.isObject(first)) {
+                write(readBatch(first), mayContinue);
             }
         }
+
+        var guard = new KubernetesGuard(
+                etcd, number -> undone.isPresent() ? file.read(number).reversed() : file.read(number), false);
+        var leftOut = guard.writeSafe(
+                file.listObjects().stream().filter(this::isPending).toList(), (number, _) -> {
+                    while (isPending(number)) {
+                        write(new LinkedHashMap<>(Map.of(number, toWrite(number, file.read(number)))), mayContinue);
+                    }
+                    return journal.writtenAt(number) > 0;
+                });
+        return leftOut.stream().map(" "::concat).collect(Collectors.joining());
     }
 
-    /// Returns the next keys that are still to be written, by their numbers. A Kubernetes object goes alone: a watch
-    /// that breaks amid a revision resumes after it, and would miss the other objects.
+    /// Returns the next keys that are still to be written and hold no Kubernetes object, by their numbers.
     private SequencedMap<Integer, KeyValueWriter.Write> readBatch(int first) throws IOException {
         var batch = new LinkedHashMap<Integer, KeyValueWriter.Write>();
         var bytes = 0L;
 
         for (var number = first; number < file.size() && batch.size() < batchKeys; number++) {
-            if (isPending(number)) {
-                var change = file.read(number);
-                var write = toWrite(number, change);
-                var isAlone = change.isKubernetesObject();
+            if (isPending(number) && !file.isObject(number)) {
+                var write = toWrite(number, file.read(number));
                 bytes += write.requestBytes();
-                if (!batch.isEmpty() && (isAlone || bytes > MAX_BATCH_BYTES)) {
+                if (!batch.isEmpty() && bytes > MAX_BATCH_BYTES) {
                     break;
                 }
                 batch.put(number, write);
-                if (isAlone) {
-                    break;
-                }
             }
         }
         return batch;
     }
 
+    private void write(SequencedMap<Integer, KeyValueWriter.Write> batch, BooleanSupplier mayContinue)
+            throws IOException {
+        if (!mayContinue.getAsBoolean()) {
+            var all = undone.map(KeyJournal::countWritten).orElse((long) file.size());
+            throw new Halted(new CallOutcome.NotNow(
+                    "I stopped after " + journal.countWritten() + " of " + Amounts.count(all, "key")));
+        }
+        reached = Math.max(reached, send(batch, reached));
+    }
+
     /// Returns a revision that the cluster has reached.
-    private long write(SequencedMap<Integer, KeyValueWriter.Write> batch, long after) throws IOException, Halted {
+    private long send(SequencedMap<Integer, KeyValueWriter.Write> batch, long after) throws IOException {
         journal.noteSending(new KeyJournal.Batch(after, List.copyOf(batch.keySet())));
 
         return switch (etcd.commit(List.copyOf(batch.values()))) {

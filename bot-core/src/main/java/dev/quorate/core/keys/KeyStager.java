@@ -17,8 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Copies the keys that a request would write or replace into a [KeyFile], before the plan is made. A compaction or a
-/// deleted
-/// snapshot can then no longer take them away. It changes nothing in the cluster.
+/// deleted snapshot can then no longer take them away. It changes nothing in the cluster.
 ///
 /// - `cancel`: also ends the copying when the bot's disk gets short
 public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept, Cancellation cancel) {
@@ -189,7 +188,8 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
             var copier = new KeyCopier(selection, etcd, file);
             var collector = new AbsentKeyCollector(selection, etcd, copier);
             keys.source().scan(selection, collector);
-            return new Finished(copier.finish(pattern, keys, collector.countExisting(), Optional.empty()));
+            return new Finished(copier.finish(
+                    copier.select(_ -> true), pattern, keys, collector.countExisting(), Optional.empty()));
         }
     }
 

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.KubernetesKeys;
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
@@ -29,9 +28,15 @@ final class KubernetesInspector {
     /// So many live objects are searched for one encryption key.
     private static final int MAX_OBJECTS_READ = 5000;
 
-    private static final String CLAIMS = "/persistentvolumeclaims/";
-    private static final String VOLUMES = "/persistentvolumes/";
-    private static final String SERVICES = "/services/specs/";
+    private static final Set<String> WORKLOADS = Set.of(
+            "deployments",
+            "statefulsets",
+            "daemonsets",
+            "replicasets",
+            "controllers",
+            "jobs",
+            "cronjobs",
+            "horizontalpodautoscalers");
 
     /// The objects of one kind that one key has encrypted.
     private record Encryption(String folder, String header) {}
@@ -54,6 +59,11 @@ final class KubernetesInspector {
     private final Set<String> claimedVolumes = new HashSet<>();
     private final Set<String> serviceFolders = new HashSet<>();
     private final Set<String> addresses = new HashSet<>();
+    private final KindCounts replaced = new KindCounts();
+    private final KindCounts startingPods = new KindCounts();
+    private final KindCounts changingPods = new KindCounts();
+    private final KindCounts customResources = new KindCounts();
+    private boolean replacesEncrypted;
     private long objects;
     private long owned;
     private long volumes;
@@ -63,17 +73,19 @@ final class KubernetesInspector {
         this.etcd = etcd;
     }
 
-    /// `isAbsent` is false for an object that only gets another value.
-    void note(KeyValueFields stored, boolean isAbsent) {
-        var key = stored.name();
-        var value = new KubernetesValue(stored.value());
-        if (!value.isObject()) {
+    void note(KeyFile.Change change) {
+        var object = change.findWrittenObject().orElse(null);
+        if (object == null) {
             return;
         }
+        var key = object.key();
+        var value = object.value();
+        var isAbsent = change.replaced().isEmpty();
         objects++;
-        owned += isAbsent && value.hasOwner() ? 1 : 0;
+        owned += isAbsent && !value.listOwners().isEmpty() ? 1 : 0;
         value.findEncryptionHeader()
-                .ifPresent(header -> encrypted.merge(new Encryption(findFolder(key), header), 1L, Long::sum));
+                .ifPresent(header -> encrypted.merge(new Encryption(object.folder() + "/", header), 1L, Long::sum));
+        noteReaction(change, object);
 
         var container = selection.containerKey().or(() -> KubernetesKeys.findNamespaceKey(key));
         if (container.equals(Optional.of(key))) {
@@ -82,28 +94,49 @@ final class KubernetesInspector {
             container.ifPresent(name -> objectsByContainer.merge(name, 1L, Long::sum));
         }
 
-        var folder = findFolder(key);
-        if (folder.endsWith(VOLUMES)) {
+        if (object.is(KubernetesObject.VOLUMES)) {
             written.add(key);
             volumes += isAbsent ? 1 : 0;
-        } else if (folder.endsWith(CLAIMS)) {
-            value.findClaimedVolume().ifPresent(name -> claimedVolumes.add(folder.replace(CLAIMS, VOLUMES) + name));
-        } else if (folder.endsWith(SERVICES)) {
+        } else if (object.is(KubernetesObject.CLAIMS)) {
+            value.findClaimedVolume()
+                    .ifPresent(name -> claimedVolumes.add(object.keyOf(KubernetesObject.VOLUMES, name)));
+        } else if (object.is(KubernetesObject.SERVICES)) {
             written.add(key);
-            serviceFolders.add(folder);
+            serviceFolders.add(object.folder() + "/");
             addresses.addAll(value.listServiceAddresses());
         }
     }
 
-    /// Returns the prefix of all objects of this kind.
-    private static String findFolder(String key) {
-        var folder = key.substring(0, key.lastIndexOf('/') + 1);
-        var isNamespaced = KubernetesKeys.findAnyNamespaceKey(key)
-                        .filter(name -> !name.equals(key))
-                        .isPresent()
-                || Stream.of(CLAIMS, SERVICES, "/secrets/")
-                        .anyMatch(kind -> folder.contains(kind) && !folder.endsWith(kind));
-        return isNamespaced ? folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1) : folder;
+    private void noteReaction(KeyFile.Change change, KubernetesObject object) {
+        var present = change.findReplacedObject();
+        if (change.replacesOtherObject()) {
+            replaced.add(object.kind());
+            replacesEncrypted |= object.value().isEncrypted();
+        } else if (object.isCustom()) {
+            customResources.add(object.kind());
+        } else if (object.isAnyOf(WORKLOADS) && present.isEmpty()) {
+            startingPods.add(object.kind());
+        } else if (object.isAnyOf(WORKLOADS)
+                && !object.value().hasSpecOf(present.get().value())) {
+            changingPods.add(object.kind());
+        }
+    }
+
+    /// Returns what controllers and applications do with the written objects.
+    private List<String> describeReactions() {
+        var hiddenOwner =
+                replacesEncrypted ? " Kubernetes deletes an encrypted one if it had an owner that is gone." : "";
+        return Stream.of(
+                        replaced.describe("These were created again, and are replaced by the earlier ones")
+                                .map(kinds -> kinds + " Applications then read the earlier contents, such as an old"
+                                        + " password." + hiddenOwner),
+                        changingPods.describe("These get an earlier spec, so Kubernetes replaces or removes pods"),
+                        startingPods.describe("These start pods again, which repeat any unfinished work"),
+                        customResources.describe(
+                                "An operator acts on these, and may change or delete what it manages for them"))
+                .flatMap(Optional::stream)
+                .map("WARNING: "::concat)
+                .toList();
     }
 
     Optional<DeletedKeys.Kubernetes> readFacts() throws IOException {
@@ -125,7 +158,7 @@ final class KubernetesInspector {
     }
 
     List<String> readWarnings() throws IOException {
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(describeReactions());
         var unreadable = 0L;
         for (var one : encrypted.entrySet()) {
             unreadable += isInUse(one.getKey()) ? 0 : one.getValue();
@@ -150,7 +183,8 @@ final class KubernetesInspector {
         }
         if (lost > 0) {
             warnings.add("WARNING: The volume of " + Amounts.count(lost, "claim") + " is gone. Such a claim becomes"
-                    + " `Lost`, and its pods stay pending until you delete it and create a new one.");
+                    + " `Lost`, and its pods stay pending. If the disk still exists, restore the keys under"
+                    + " `persistentvolumes/` next. Otherwise delete the claim, and create a new one.");
         }
         if (volumes > 0) {
             warnings.add("WARNING: The contents of a deleted volume do not come back.");

@@ -34,10 +34,10 @@ final class StepResultText {
             case Action.DisarmNoSpace _ -> "Disarmed the NOSPACE alarm";
             case Action.DisarmAlarms _ -> "Disarmed the alarms";
             case Action.Compact compact -> "Compacted the history up to revision " + compact.revision();
-            case Action.RestoreKeys _ -> "Restored the keys that were absent";
-            case Action.RevertKeys _ -> "Reverted the keys that nobody had changed";
-            case Action.UndoRevertedKeys _ -> "Put back the replaced keys that nobody had changed";
-            case Action.RemoveRestoredKeys _ -> "Deleted the restored keys that nobody had changed";
+            case Action.RestoreKeys _ -> "Restored the absent keys that were safe to write";
+            case Action.RevertKeys _ -> "Reverted the keys that were safe to change";
+            case Action.UndoRevertedKeys _ -> "Put back the replaced keys that were safe to change";
+            case Action.RemoveRestoredKeys _ -> "Deleted the restored keys that were safe to delete";
             case Action.Defragment one -> "Defragmented " + nameOf(one.member(), plan);
         };
     }

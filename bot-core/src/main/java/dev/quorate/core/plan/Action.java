@@ -203,7 +203,7 @@ public sealed interface Action {
     /// Create each of the file's keys that is absent at that instant. `keys` is their number.
     record RestoreKeys(String path, String sha256, int keys) implements OnKeys {}
 
-    /// Undoes RestoreKeys: deletes each key whose last change is that write.
+    /// Undoes RestoreKeys: deletes each key whose last change is that write, unless it holds a Kubernetes object.
     record RemoveRestoredKeys(String path, String sha256) implements OnKeys {}
 
     /// Create, overwrite or delete each of the file's keys whose last change is still the one that the file names.

@@ -108,7 +108,8 @@ public final class Commands {
                         "# for each key in " + path + " (sha256 " + sha256 + "), in a transaction:",
                         "# if mod(KEY) = 0, then put KEY VALUE");
             case Action.RemoveRestoredKeys _ ->
-                List.of("# for each key that was written: if mod(KEY) is still that write, then del KEY");
+                List.of("# for each key that was written: if mod(KEY) is still that write, then del KEY,"
+                        + " unless it holds a Kubernetes object");
             case Action.RevertKeys(var path, var sha256, _) ->
                 List.of(
                         "# for each key in " + path + " (sha256 " + sha256 + "), in a transaction:",

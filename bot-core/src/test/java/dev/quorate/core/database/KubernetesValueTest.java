@@ -34,11 +34,11 @@ final class KubernetesValueTest {
     @Test
     void an_owner_is_seen_only_in_the_objects_own_metadata() {
         assertThat(customResource("'metadata':{'ownerReferences':[{'uid':'1'}]}")
-                        .hasOwner())
-                .isTrue();
+                        .listOwners())
+                .hasSize(1);
         assertThat(customResource("'metadata':{},'spec':{'ownerReferences':[{'uid':'1'}]}")
-                        .hasOwner())
-                .isFalse();
+                        .listOwners())
+                .isEmpty();
     }
 
     @ParameterizedTest

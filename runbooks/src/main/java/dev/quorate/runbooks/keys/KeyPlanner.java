@@ -106,7 +106,7 @@ final class KeyPlanner {
     private static Plan plan(PlanContext now, KeyRemarks remarks) {
         var ask = now.ask();
         var keys = remarks.keys();
-        var write = remarks.replacesKeys() ? toRevertStep(ask, keys.copy()) : toRestoreStep(ask, keys.copy());
+        var write = remarks.replacesKeys() ? toRevertStep(ask, keys) : toRestoreStep(ask, keys);
 
         return now.planWithoutComparison(
                 remarks.title() + " in " + ask.cluster(),
@@ -115,7 +115,8 @@ final class KeyPlanner {
                 List.of(VerifySteps.waitUntil(ask, "Check the quota", fitQuota(keys), WAIT_SECONDS), write));
     }
 
-    private static Step toRestoreStep(Ask ask, DeletedKeys.Copy copy) {
+    private static Step toRestoreStep(Ask ask, DeletedKeys keys) {
+        var copy = keys.copy();
         return new Step(
                 "Write " + Amounts.count(copy.keys(), "key")
                         + Amounts.plural(copy.keys(), ", only if it", ", each only if it") + " is absent",
@@ -125,14 +126,20 @@ final class KeyPlanner {
                 new Action.RestoreKeys(copy.path(), copy.sha256(), copy.keys()),
                 new KeyCheck.KeysWritten(),
                 new Undo.By(
-                        "delete the keys that this run has written, and that nobody has changed since",
+                        "delete the keys that this run has written, and that nobody has changed since"
+                                + describeLimit(keys),
                         List.of(new Action.RemoveRestoredKeys(copy.path(), copy.sha256())),
                         new KeyCheck.KeysRemoved()),
                 WAIT_SECONDS);
     }
 
+    private static String describeLimit(DeletedKeys keys) {
+        return keys.kubernetes().isPresent() ? ", but leave the Kubernetes objects that have come back" : "";
+    }
+
     /// It can be undone, but what clients do with the values in between cannot.
-    private static Step toRevertStep(Ask ask, DeletedKeys.Copy copy) {
+    private static Step toRevertStep(Ask ask, DeletedKeys keys) {
+        var copy = keys.copy();
         return new Step(
                 "Revert " + Amounts.count(copy.keys(), "key")
                         + Amounts.plural(copy.keys(), ", only if it", ", each only if it")
@@ -143,7 +150,8 @@ final class KeyPlanner {
                 new Action.RevertKeys(copy.path(), copy.sha256(), copy.keys()),
                 new KeyCheck.KeysReverted(),
                 new Undo.By(
-                        "put back what this run has replaced, for the keys that nobody has changed since",
+                        "put back what this run has replaced, for the keys that nobody has changed since"
+                                + describeLimit(keys),
                         List.of(new Action.UndoRevertedKeys(copy.path(), copy.sha256())),
                         new KeyCheck.KeysReverted()),
                 WAIT_SECONDS);

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What people are told of the keys that a request covers. It counts them, and names none.
@@ -57,20 +58,31 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
         }
         keys.kubernetes().ifPresent(objects -> warnOfKubernetes(objects, remarks));
 
-        // The undo of restored objects would delete them, which is for kubectl.
-        if (replacesKeys() || keys.kubernetes().isEmpty()) {
-            remarks.add(
-                    Remark.Kind.REVERTIBLE,
-                    replacesKeys()
-                            ? "I keep the replaced values for a day, so that this run can be undone."
-                            : "This run can be undone for a day.");
-        }
+        describeUndo(remarks);
         remarks.add(
                 Remark.Kind.DETAIL,
                 "The approval covers the keys and values with the SHA-256 "
                         + keys.copy().sha256().substring(0, 12) + ".");
         remarks.add("To see the keys' names in private, say `preview " + spell(Map.of()) + "`.");
         return remarks.build();
+    }
+
+    /// No undo deletes a Kubernetes object, because its pods and volumes would go with it.
+    private void describeUndo(Remarks.Builder remarks) {
+        if (keys.kubernetes().isEmpty()) {
+            remarks.add(
+                    Remark.Kind.REVERTIBLE,
+                    replacesKeys()
+                            ? "I keep the replaced values for a day, so that this run can be undone."
+                            : "This run can be undone for a day.");
+        } else if (replacesKeys()) {
+            remarks.add(
+                    Remark.Kind.REVERTIBLE,
+                    "For a day, an undo can put back the replaced values, where that is safe. It deletes no Kubernetes"
+                            + " object, and does not take back what controllers have done.");
+        } else {
+            remarks.add("No undo deletes a Kubernetes object that has come back, and neither does `abort`.");
+        }
     }
 
     private String describeChanges() {
@@ -190,7 +202,8 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                 + describe(
                         left.tooLarge(),
                         "is left out, because it is too large for etcd's `max-request-bytes`",
-                        "are left out, because they are too large for etcd's `max-request-bytes`");
+                        "are left out, because they are too large for etcd's `max-request-bytes`")
+                + left.unsafeObjects().stream().map(" "::concat).collect(Collectors.joining());
     }
 
     private String describeUnreverted(DeletedKeys.Reverted reverted) {
@@ -201,8 +214,8 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                 + describe(keys.leftOut().existing(), "is already as it was", "are already as they were")
                 + describe(
                         reverted.createdObjects(),
-                        "is a created Kubernetes object: delete it with kubectl, which runs its finalizers",
-                        "are created Kubernetes objects: delete them with kubectl, which runs their finalizers");
+                        "is a created Kubernetes object, and stays. Delete it with kubectl only if it is unwanted",
+                        "are created Kubernetes objects, and stay. Delete only unwanted ones, with kubectl");
     }
 
     private static String describe(long count, String one, String many) {

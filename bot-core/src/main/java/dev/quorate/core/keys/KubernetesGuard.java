@@ -1,0 +1,263 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.port.KeyValueReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Decides which Kubernetes objects of a [KeyFile] are written, and in which order. No write may make Kubernetes delete
+/// or orphan something that is alive:
+///
+/// 1. No object is deleted.
+/// 2. An object that was created again is another object. Only a [replaceable][KubernetesObject#isReplaceable] one
+///    gives way to the earlier one, and only if it owns nothing.
+/// 3. An earlier value must keep the object's owners, and the bond between a claim and its volume.
+/// 4. An absent object comes back only after its owner.
+/// 5. A volume that Kubernetes may reclaim is written only after its claim.
+///
+/// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
+/// because an earlier release may have made the plan.
+final class KubernetesGuard {
+
+    /// Their values are the state of running pods. An earlier state evicts, detaches or repeats them.
+    private static final Set<String> NEVER_OVERWRITTEN = Set.of("pods", "minions", "jobs", "volumeattachments");
+
+    /// An owner that has stayed alive has replaced these, and would delete the surplus: maybe the live ones.
+    private static final Set<String> MADE_BY_OWNER =
+            Set.of("pods", "replicasets", "jobs", "endpointslices", "controllerrevisions");
+
+    /// These go first, because a StatefulSet that finds no claim creates an empty one.
+    private static final Set<String> FIRST =
+            Set.of("namespaces", "customresourcedefinitions", KubernetesObject.CLAIMS, KubernetesObject.VOLUMES);
+
+    private enum Hazard {
+        DELETION("These stay, because Kubernetes would delete their pods and volumes with them"),
+        RECREATED(
+                "These were created again, and stay as they are, because Kubernetes would delete what belongs to them"),
+        HIDDEN_OWNER("These were created again, and stay as they are unless you ask for each by its key. They are"
+                + " encrypted, and Kubernetes would delete an earlier one that a deleted custom resource owned"),
+        HARMFUL_VALUE("These keep their values, because earlier ones could cost them their owners, pods or volumes"),
+        OWNER_GONE("These are left out, because their owner is gone, and Kubernetes would delete them again"),
+        OWNER_ALIVE("These are left out, because their owner is alive, and makes its own"),
+        CLAIM_GONE("These are left out until their claims are back, because Kubernetes would erase their disks"),
+        HIDDEN_CLAIM("These are left out, because they are encrypted, and Kubernetes may erase their disks");
+
+        private final String words;
+
+        Hazard(String words) {
+            this.words = words;
+        }
+    }
+
+    private record LeftOut(Hazard hazard, String kind) {}
+
+    interface Changes {
+        KeyFile.Change read(int number) throws IOException;
+    }
+
+    interface Writer {
+        /// Returns whether the key was written.
+        boolean write(int number, KeyFile.Change change) throws IOException;
+    }
+
+    private final KeyValueReader etcd;
+    private final Changes changes;
+    private final boolean isDryRun;
+    private final LiveObjects alive = new LiveObjects();
+    private final LiveObjects returned = new LiveObjects();
+    private final Map<Integer, LeftOut> leftOut = new HashMap<>();
+
+    /// The objects that are left out so far, by the path of each owner or claim whose return may change that.
+    private final Map<String, List<Integer>> waiting = new HashMap<>();
+
+    /// The claims that a dry run would have written, by their keys.
+    private final Map<String, KeyValueFields> plannedClaims = new HashMap<>();
+
+    private boolean isOneObject;
+
+    KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun) {
+        this.etcd = etcd;
+        this.changes = changes;
+        this.isDryRun = isDryRun;
+    }
+
+    /// Passes the safe ones of these objects to the writer. Returns a sentence for each reason to leave out others.
+    List<String> writeSafe(List<Integer> numbers, Writer writer) throws IOException {
+        isOneObject = numbers.size() == 1;
+        var queue = prepare(numbers);
+
+        while (!queue.isEmpty()) {
+            var number = queue.removeFirst();
+            var change = changes.read(number);
+            var object =
+                    change.findWrittenObject().or(change::findReplacedObject).orElseThrow();
+            var hazard = findHazard(change);
+            if (hazard.isPresent()) {
+                if (leftOut.put(number, new LeftOut(hazard.get(), object.kind())) == null) {
+                    listAwaited(object)
+                            .forEach(path -> waiting.computeIfAbsent(path, _ -> new ArrayList<>())
+                                    .add(number));
+                }
+                continue;
+            }
+            leftOut.remove(number);
+            if (writer.write(number, change)) {
+                noteWritten(change, object);
+                waiting.getOrDefault(LiveObjects.pathOf(object), List.of()).reversed().stream()
+                        .filter(leftOut::containsKey)
+                        .forEach(queue::addFirst);
+            }
+        }
+
+        var byHazard = new EnumMap<Hazard, KindCounts>(Hazard.class);
+        leftOut.values()
+                .forEach(one -> byHazard.computeIfAbsent(one.hazard(), _ -> new KindCounts())
+                        .add(one.kind()));
+        return byHazard.entrySet().stream()
+                .flatMap(one -> one.getValue().describe(one.getKey().words).stream())
+                .toList();
+    }
+
+    /// Reads the live objects that the decisions need, and returns the order in which the objects are tried.
+    private SequencedSet<Integer> prepare(List<Integer> numbers) throws IOException {
+        var queue = new LinkedHashSet<Integer>();
+        var prefixes = new HashSet<String>();
+        var ownerNames = new HashSet<String>();
+        var namespaces = new HashSet<String>();
+
+        for (var number : numbers) {
+            var change = changes.read(number);
+            var object = change.findWrittenObject().orElse(null);
+            if (object == null) {
+                continue;
+            }
+            if (FIRST.contains(object.resource())) {
+                queue.add(number);
+            }
+            var owners = object.value().listOwners();
+            if (change.findReplacedObject().isEmpty() && !owners.isEmpty()) {
+                owners.forEach(owner -> ownerNames.add(owner.name()));
+            } else if (change.replacesOtherObject() && object.isReplaceable()) {
+                namespaces.add(object.namespace());
+            } else {
+                continue;
+            }
+            prefixes.add(object.key().substring(0, object.key().indexOf('/', 1) + 1));
+        }
+        for (var prefix : prefixes) {
+            alive.read(etcd, prefix, ownerNames, namespaces);
+        }
+        queue.addAll(numbers);
+        return queue;
+    }
+
+    private static Stream<String> listAwaited(KubernetesObject object) {
+        var claim = object.value().findClaim().filter(_ -> object.is(KubernetesObject.VOLUMES));
+        return Stream.concat(
+                claim.stream().map(one -> one.namespace() + "/" + one.name()),
+                object.value().listOwners().stream().flatMap(owner -> LiveObjects.listPaths(owner, object)));
+    }
+
+    private void noteWritten(KeyFile.Change change, KubernetesObject object) {
+        if (change.findReplacedObject().isEmpty() || change.replacesOtherObject()) {
+            returned.add(object);
+        }
+        if (isDryRun && object.is(KubernetesObject.CLAIMS)) {
+            plannedClaims.put(object.key(), object.stored());
+        }
+    }
+
+    private Optional<Hazard> findHazard(KeyFile.Change change) throws IOException {
+        var written = change.findWrittenObject().orElse(null);
+        if (written == null) {
+            return Optional.of(Hazard.DELETION);
+        }
+        var present = change.findReplacedObject().orElse(null);
+        Optional<Hazard> hazard;
+        if (present == null) {
+            hazard = checkReturn(written);
+        } else if (written.isSameAs(present)) {
+            hazard = isHarmfulValue(written, present) ? Optional.of(Hazard.HARMFUL_VALUE) : Optional.empty();
+        } else {
+            hazard = checkReplacement(written, present);
+        }
+        return hazard.isEmpty() && written.is(KubernetesObject.VOLUMES) ? checkVolume(written) : hazard;
+    }
+
+    private Optional<Hazard> checkReturn(KubernetesObject object) {
+        if (object.value().listOwners().isEmpty() || returned.hasOwnerOf(object)) {
+            return Optional.empty();
+        }
+        if (!alive.hasOwnerOf(object)) {
+            return Optional.of(Hazard.OWNER_GONE);
+        }
+        return object.isAnyOf(MADE_BY_OWNER) ? Optional.of(Hazard.OWNER_ALIVE) : Optional.empty();
+    }
+
+    /// An encrypted object hides its owner. Operators own most Secrets that have one, so a custom resource that was
+    /// created again in between counts as that owner, unless somebody has asked for just this object.
+    private Optional<Hazard> checkReplacement(KubernetesObject written, KubernetesObject present) {
+        if (!written.isReplaceable() || !haveSameOwners(written, present) || alive.hasObjectOwnedBy(present)) {
+            return Optional.of(Hazard.RECREATED);
+        }
+        return written.value().isEncrypted() && !isOneObject && alive.hasCustomResourceBetween(written, present)
+                ? Optional.of(Hazard.HIDDEN_OWNER)
+                : Optional.empty();
+    }
+
+    private static boolean isHarmfulValue(KubernetesObject written, KubernetesObject present) {
+        if (written.isAnyOf(NEVER_OVERWRITTEN) || !haveSameOwners(written, present)) {
+            return true;
+        }
+        var earlier = written.value();
+        var now = present.value();
+        var isHidden = earlier.isEncrypted() || now.isEncrypted();
+        if (written.is(KubernetesObject.CLAIMS)) {
+            return isHidden || !earlier.findClaimedVolume().equals(now.findClaimedVolume());
+        }
+        if (written.is(KubernetesObject.VOLUMES)) {
+            return isHidden || !earlier.findClaim().equals(now.findClaim());
+        }
+        return written.is("statefulsets") && (isHidden || earlier.deletesClaimsOf(now));
+    }
+
+    private static boolean haveSameOwners(KubernetesObject one, KubernetesObject other) {
+        return Set.copyOf(one.value().listOwners())
+                .equals(Set.copyOf(other.value().listOwners()));
+    }
+
+    /// The claim is read just before the write, because a client may have replaced it since the run began.
+    private Optional<Hazard> checkVolume(KubernetesObject volume) throws IOException {
+        if (volume.value().isEncrypted()) {
+            return Optional.of(Hazard.HIDDEN_CLAIM);
+        }
+        var wanted = volume.value().findClaim().orElse(null);
+        if (wanted == null || volume.value().isRetained()) {
+            return Optional.empty();
+        }
+        var claim = read(volume.keyOf(KubernetesObject.CLAIMS, wanted.namespace() + "/" + wanted.name()));
+        var namespace = read(volume.keyOf("namespaces", wanted.namespace()));
+        var isHeld = claim.isPresent()
+                && claim.get().uid().equals(wanted.uid())
+                && claim.get().findClaimedVolume().orElse(volume.name()).equals(volume.name())
+                && Stream.concat(claim.stream(), namespace.stream()).noneMatch(KubernetesValue::isTerminating);
+        return isHeld ? Optional.empty() : Optional.of(Hazard.CLAIM_GONE);
+    }
+
+    private Optional<KubernetesValue> read(String key) throws IOException {
+        var planned = plannedClaims.get(key);
+        var stored = planned == null ? etcd.read(key, KeyValueReader.NOW) : Optional.of(planned);
+        return stored.map(found -> new KubernetesValue(found.value()));
+    }
+}

@@ -1,0 +1,111 @@
+package dev.quorate.core.keys;
+
+import dev.quorate.core.cluster.KubernetesKeys;
+import dev.quorate.core.database.CrdKeys;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.KubernetesValue;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A Kubernetes object with its key. The key decides what it is, because a value may be encrypted, and because a
+/// custom resource may call its kind `Secret` too.
+public record KubernetesObject(KeyValueFields stored) {
+
+    static final String CLAIMS = "persistentvolumeclaims";
+    static final String VOLUMES = "persistentvolumes";
+    static final String SERVICES = "specs";
+
+    /// These only hold content, which others find by name. No controller acts on their UID.
+    private static final Set<String> REPLACEABLE =
+            Set.of("secrets", "configmaps", "roles", "rolebindings", "networkpolicies");
+
+    public static Optional<KubernetesObject> of(KeyValueFields stored) {
+        return new KubernetesValue(stored.value()).isObject()
+                ? Optional.of(new KubernetesObject(stored))
+                : Optional.empty();
+    }
+
+    KubernetesValue value() {
+        return new KubernetesValue(stored.value());
+    }
+
+    String key() {
+        return stored.name();
+    }
+
+    String name() {
+        return lastSegment(key());
+    }
+
+    /// Empty for an object of the whole cluster.
+    String namespace() {
+        var parent = parentOf(key());
+        var isNamespaced = KubernetesKeys.findAnyNamespaceKey(key())
+                        .filter(namespace -> !namespace.equals(key()))
+                        .isPresent()
+                || !value().namespace().isEmpty()
+                || Stream.of(CLAIMS, "secrets", "configmaps").anyMatch(lastSegment(parentOf(parent))::equals);
+        return isNamespaced ? lastSegment(parent) : "";
+    }
+
+    /// Returns the prefix of all objects of its kind, without the last slash.
+    String folder() {
+        return namespace().isEmpty() ? parentOf(key()) : parentOf(parentOf(key()));
+    }
+
+    /// Returns the last part of its folder, such as `secrets`.
+    String resource() {
+        return lastSegment(folder());
+    }
+
+    /// Returns the key of another built-in object of the same API server.
+    String keyOf(String resource, String name) {
+        return parentOf(folder()) + "/" + resource + "/" + name;
+    }
+
+    /// The folder of a custom resource lies in that of its API group, which has a dot. So has OpenShift's prefix.
+    boolean isCustom() {
+        var group = parentOf(folder());
+        return lastSegment(group).contains(".") && group.lastIndexOf('/') > 0 && !key().contains(CrdKeys.FOLDER);
+    }
+
+    boolean is(String resource) {
+        return isAnyOf(Set.of(resource));
+    }
+
+    boolean isAnyOf(Set<String> resources) {
+        return resources.contains(resource()) && !isCustom();
+    }
+
+    /// Returns a word for a public card. Anybody who writes to etcd can choose it, so it must be a plain one.
+    String kind() {
+        return Stream.of(value().kind(), resource())
+                .filter(word -> word.matches("[A-Za-z0-9]{1,63}"))
+                .findFirst()
+                .orElse("other");
+    }
+
+    /// An object that was deleted and created again has another UID. Where that is encrypted, the key's revision of
+    /// creation decides, which also changes when the same object is restored.
+    boolean isSameAs(KubernetesObject other) {
+        var isHidden = value().uid().isEmpty() || other.value().uid().isEmpty();
+        return isHidden
+                ? stored.createRevision() == other.stored.createRevision()
+                : value().uid().equals(other.value().uid());
+    }
+
+    /// Whether its kind may take the place of another object of its name. Kubernetes itself keeps the ConfigMap of its
+    /// CA up to date.
+    public boolean isReplaceable() {
+        return isAnyOf(REPLACEABLE) && !value().isAccountToken() && !name().equals("kube-root-ca.crt");
+    }
+
+    static String lastSegment(String key) {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    static String parentOf(String key) {
+        return key.substring(0, Math.max(0, key.lastIndexOf('/')));
+    }
+}
