@@ -13,11 +13,11 @@ fetch_for() { # STORY
   if [[ $1 == patroni-* ]]; then fetch_patroni; else fetch_kube_program kube-apiserver "${kubernetes_server[@]}"; fi
   [[ $1 != kube-@(renew|expired) ]] || "$root/deploy/lab" fetch --flavor kubeadm
   [[ $1 != *-care ]] || "$root/deploy/tools/etcd-binary" etcd "$upgrade_to" >/dev/null
-  if [[ $1 == kube-keys ]]; then
+  if [[ $1 == kube-@(keys|undo) ]]; then
     fetch_kube_program kube-controller-manager "${kubernetes_server[@]}"
     fetch_kube_program kubectl "${kubernetes_client[@]}"
   fi
-  [[ $1 != kube-@(change-log|keys) ]] || "$root/deploy/tools/backup-tool" age-keygen >/dev/null
+  [[ $1 != kube-@(change-log|keys|undo) ]] || "$root/deploy/tools/backup-tool" age-keygen >/dev/null
 }
 
 kubernetes_server=(linux-64/kubernetes-server-1.34.3-h6950dcc_0.conda 631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907)

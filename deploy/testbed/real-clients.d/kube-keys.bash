@@ -12,6 +12,7 @@ story_kube_keys() {
   start_lab "${for_kubernetes[@]}" --tls
   start_apiserver
   prepare_kubernetes
+  start_controllers
   configure_change_log
   serve_from_empty_folder
   await has_logged ' copied .*\.db '
@@ -55,7 +56,6 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
 END
   await kubectl get widgets &>/dev/null
-  start_controllers
 }
 
 start_controllers() {
