@@ -1,7 +1,5 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyPrefixes;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
@@ -14,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -40,18 +37,18 @@ public final class ChangeCounter {
         Optional<ChangeRecord.Received> next() throws IOException;
     }
 
-    /// The keys of one revision, from which the earlier value of each key is known.
-    public record Base(long revision, Keys keys) {}
+    /// The keys of one revision, from which the earlier value of each key is known. The cluster had them at `at`.
+    public record Base(long revision, Instant at, Keys keys) {}
 
     public interface Keys {
         /// Leaves out what cannot be read.
         void scan(Predicate<String> isWanted, KeyValueFields.Visitor visitor);
     }
 
-    public ChangeCounter(KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) {
-        finders = Stream.of(wanted, wanted.asPrefix())
+    public ChangeCounter(ChangeQuery query, Instant from, Instant to) {
+        finders = Stream.of(query.keys(), query.keys().asPrefix())
                 .distinct()
-                .map(keys -> new ChangeFinder(keys, kinds, from))
+                .map(keys -> new ChangeFinder(query.withKeys(keys), from))
                 .toList();
         this.from = from;
         this.to = to;
@@ -59,8 +56,8 @@ public final class ChangeCounter {
     }
 
     /// `leased` has the keys that got their lease before these changes. Changes after the time that is asked for only
-    /// tell whether an undo would still do anything.
-    public void count(Changes changes, Optional<Base> base, LeasedKeys leased) throws IOException {
+    /// tell whether an undo would still do anything. Those up to `afterRevision` get no entry either.
+    public void count(Changes changes, Optional<Base> base, LeasedKeys leased, long afterRevision) throws IOException {
         finders.forEach(ChangeFinder::endGroups);
         var unread = base;
 
@@ -72,13 +69,14 @@ public final class ChangeCounter {
             }
             var at = next.get().at();
             var fields = KeyValueFields.of(change.stored());
+            var isListed = !at.isAfter(to) && change.revision() > afterRevision;
             var input = new ChangeFinder.Input(
-                    change, fields, names.findLabel(fields.key()), at, leased.note(fields), !at.isAfter(to));
+                    change, fields, names.findLabel(fields.key()), at, leased.note(fields), isListed);
             var isRestorable = false;
             for (var finder : finders) {
                 isRestorable |= finder.add(input);
             }
-            if (input.isListed() && !at.isBefore(from)) {
+            if (!at.isAfter(to) && !at.isBefore(from)) {
                 count(change, input.prefix(), isRestorable, at);
             }
         }
@@ -87,7 +85,8 @@ public final class ChangeCounter {
 
     private void seed(Base base) {
         finders.forEach(ChangeFinder::forgetValues);
-        base.keys().scan(finders.getLast()::follows, stored -> finders.forEach(finder -> finder.seed(stored)));
+        base.keys()
+                .scan(finders.getLast()::follows, stored -> finders.forEach(finder -> finder.seed(stored, base.at())));
     }
 
     private void count(KeyChange change, String prefix, boolean isRestorable, Instant at) {

@@ -3,6 +3,7 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.keys.RevertRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Optional;
 /// - `names`: the first few of them
 /// - `previous`: the latest revision at which any of them had changed before
 /// - `isBusy`: it only overwrites keys that are overwritten all the time
+/// - `age`: for a single key, how long it had had the value that the undo brings back
+/// - `plan`: the id of the bot's own plan whose run made these changes
 public record ChangeEntry(
         Span span,
         Map<ChangeKind, Long> counts,
@@ -22,7 +25,9 @@ public record ChangeEntry(
         List<KeyPattern> names,
         long previous,
         Undo undo,
-        boolean isBusy) {
+        boolean isBusy,
+        Optional<Age> age,
+        Optional<String> plan) {
 
     public static final Comparator<ChangeEntry> NEWEST_FIRST = Comparator.comparing((ChangeEntry one) -> one.span.at())
             .thenComparingLong(one -> one.span.before())
@@ -30,6 +35,9 @@ public record ChangeEntry(
 
     /// The changes lead from the revision `before` to `last`. `isAlone` is true if no other revision lies among them.
     public record Span(long before, long last, Instant at, Instant end, boolean isAlone) {}
+
+    /// Unless it is exact, the value is at least this old.
+    public record Age(Duration length, boolean isExact) {}
 
     /// What an undo would do now. Of an entry's keys, the one that comes first here decides.
     public enum Undo {
@@ -47,7 +55,7 @@ public record ChangeEntry(
         TOO_OLD,
         /// The keys have a lease now, or are terminating.
         BLOCKED,
-        /// The deleted keys exist, and their earlier values are unknown.
+        /// The keys were created again. Their earlier values are unknown, or no plan replaces such objects.
         EXISTS_AGAIN,
         /// The keys are as they were before.
         DONE;

@@ -8,6 +8,7 @@ import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.keys.KeySelection;
+import dev.quorate.core.keys.KubernetesObject;
 import dev.quorate.core.port.KeyChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,8 +42,9 @@ final class ChangeFinder {
     private static final int MAX_KEYS = 200_000;
     private static final int MAX_OPEN = 200;
 
-    record Topic(String prefix, Set<ChangeKind> kinds, boolean isBusy) {}
+    record Topic(String prefix, Set<ChangeKind> kinds, boolean isBusy, ChangeGroup.Writer writer) {}
 
+    private final ChangeQuery query;
     private final KeyPattern wanted;
     private final Instant from;
     private final ChangeRanking ranking;
@@ -57,10 +59,11 @@ final class ChangeFinder {
     private boolean hasWantedKey;
 
     /// Groups that ended before `from` are left out.
-    ChangeFinder(KeyPattern wanted, Set<ChangeKind> kinds, Instant from) {
-        this.wanted = wanted;
+    ChangeFinder(ChangeQuery query, Instant from) {
+        this.query = query;
+        wanted = query.keys();
         this.from = from;
-        ranking = new ChangeRanking(kinds);
+        ranking = new ChangeRanking(query.kinds());
     }
 
     /// Whether the state of this key matters, because it is wanted, or is a container or lies in a wanted one.
@@ -87,10 +90,11 @@ final class ChangeFinder {
         states.values().forEach(KeyState::setAbsent);
     }
 
-    void seed(KeyValueFields stored) {
+    void seed(KeyValueFields stored, Instant at) {
         if (follows(stored.name())) {
             var state = takeState(stored);
             state.set(stored, stored.modRevision());
+            state.since = Optional.of(new KeyState.Since(at, false));
             if (new KubernetesValue(stored.value()).isTerminating()) {
                 state.termination = Optional.of(new KeyState.Termination(stored.modRevision() - 1, from, false));
             }
@@ -152,7 +156,17 @@ final class ChangeFinder {
         var previous = state.changedAt;
         var wasPlain = !state.isLeased && state.termination.isEmpty();
         var isSame = before == KeyState.hash(fields);
+        var age = state.findAge(input.at());
+        var plan = findPlan(revision);
+        var writer = new ChangeGroup.Writer(plan, isCreated && state.hasListedDeletion && plan.isEmpty());
+        state.hasListedDeletion = false;
         state.set(fields, isSame ? previous : revision);
+        if (!isSame) {
+            state.since = Optional.of(new KeyState.Since(input.at(), true));
+        }
+        if (isCreated && value.isObject() && plan.isEmpty() && !new KubernetesObject(fields).isReplaceable()) {
+            state.recreatedAt = revision;
+        }
         // A lease on a plain key is listed, because the key vanishes with it.
         if (isSame || !wasPlain || (state.isLeased && (isCreated || before == KeyState.UNKNOWN))) {
             return;
@@ -165,8 +179,13 @@ final class ChangeFinder {
         var obstacle = isCreated && value.isObject()
                 ? Optional.of(ChangeEntry.Undo.FOR_KUBECTL)
                 : Optional.<ChangeEntry.Undo>empty();
-        var change = new ChangeGroup.Change(state, kind, before, state.value, previous, revision, obstacle);
+        var change =
+                new ChangeGroup.Change(state, kind, before, state.value, previous, revision, obstacle, age, writer);
         collect(input, change, Optional.empty(), new KeyState.Termination(revision - 1, input.at(), true));
+    }
+
+    private Optional<String> findPlan(long revision) {
+        return Optional.ofNullable(query.plansByRevision().get(revision));
     }
 
     private boolean noteDeletion(Input input, KeyState state) {
@@ -189,7 +208,9 @@ final class ChangeFinder {
                 KeyState.ABSENT,
                 state.changedAt,
                 revision,
-                obstacle);
+                obstacle,
+                state.findAge(start.at()),
+                new ChangeGroup.Writer(findPlan(revision), false));
         state.setAbsent();
         state.changedAt = revision;
         state.deletedAt = revision;
@@ -226,6 +247,9 @@ final class ChangeFinder {
             return;
         }
 
+        change.key().hasListedDeletion = change.kind() == ChangeKind.DELETED
+                && query.kinds().contains(ChangeKind.DELETED)
+                && !input.at().isBefore(from);
         if (container.isEmpty() && !ofRevision.containsKey("")) {
             var namespace = KubernetesKeys.findAnyNamespaceKey(key);
             prefixOfRevision = input.prefix() + namespace.orElse("");
@@ -243,7 +267,8 @@ final class ChangeFinder {
     }
 
     private void join(String container, ChangeGroup next) {
-        var topic = new Topic(container.isEmpty() ? prefixOfRevision : container, next.kinds(), isBusy(next));
+        var topic = new Topic(
+                container.isEmpty() ? prefixOfRevision : container, next.kinds(), isBusy(next), next.writer());
         var earlier = open.remove(topic);
         var isContinued = earlier != null && isContinued(topic, earlier, next);
         var group = isContinued ? Objects.requireNonNull(earlier) : next;
@@ -295,7 +320,7 @@ final class ChangeFinder {
 
     private void end(Topic topic, ChangeGroup group) {
         group.releaseKeys();
-        if (group.isWanted() && !group.end().isBefore(from)) {
+        if (group.isWanted() && !topic.writer().isRewrite() && !group.end().isBefore(from)) {
             ranking.add(group, topic.isBusy());
         }
     }

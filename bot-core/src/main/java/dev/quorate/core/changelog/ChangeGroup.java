@@ -40,7 +40,18 @@ final class ChangeGroup {
             long after,
             long previous,
             long revision,
-            Optional<ChangeEntry.Undo> obstacle) {}
+            Optional<ChangeEntry.Undo> obstacle,
+            Optional<ChangeEntry.Age> age,
+            Writer writer) {}
+
+    /// Changes of different writers never form one group.
+    ///
+    /// - `plan`: the id of the bot's own plan
+    /// - `isRewrite`: a client creates a deleted key again. The deletion's entry stands for both changes, because
+    ///   the undo of this one would only delete the key once more
+    record Writer(Optional<String> plan, boolean isRewrite) {
+        static final Writer CLIENT = new Writer(Optional.empty(), false);
+    }
 
     private final Map<ChangeKind, Long> counts = new EnumMap<>(ChangeKind.class);
     private final List<KeyPattern> names = new ArrayList<>();
@@ -210,6 +221,11 @@ final class ChangeGroup {
         return isWanted;
     }
 
+    Writer writer() {
+        var first = followed.getFirst().writer();
+        return followed.stream().allMatch(change -> change.writer().equals(first)) ? first : Writer.CLIENT;
+    }
+
     boolean isBusy() {
         return followed.stream()
                 .allMatch(change ->
@@ -217,9 +233,10 @@ final class ChangeGroup {
     }
 
     ChangeEntry toEntry(boolean isBusy) {
-
         var span = new ChangeEntry.Span(before, last, at, end, revisions == last - before);
-        return new ChangeEntry(span, Map.copyOf(counts), keys, List.copyOf(names), previous, judge(), isBusy);
+        var age = followed.getFirst().age().filter(_ -> count() == 1);
+        return new ChangeEntry(
+                span, Map.copyOf(counts), keys, List.copyOf(names), previous, judge(), isBusy, age, writer().plan());
     }
 
     private ChangeEntry.Undo judge() {
@@ -249,7 +266,7 @@ final class ChangeGroup {
         if (now.value == change.before()) {
             return ChangeEntry.Undo.DONE;
         }
-        if (isUnknown && now.value != KeyState.ABSENT) {
+        if ((isUnknown || now.recreatedAt > change.revision()) && now.value != KeyState.ABSENT) {
             return ChangeEntry.Undo.EXISTS_AGAIN;
         }
         if (change.obstacle().isPresent()) {

@@ -71,7 +71,7 @@ final class ChangeRanking {
         if (!kinds.containsAll(topic.kinds())) {
             return;
         }
-        if (topic.isBusy()) {
+        if (topic.isBusy() || !topic.writer().equals(ChangeGroup.Writer.CLIENT)) {
             burst.ifPresent(current -> current.keepApartFrom(next));
             return;
         }

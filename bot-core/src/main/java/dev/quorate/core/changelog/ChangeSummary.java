@@ -21,6 +21,9 @@ import java.util.Set;
 /// - `isComplete`: false if a file was damaged
 public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries entries, boolean isComplete) {
 
+    public static final ChangeSummary EMPTY =
+            new ChangeSummary(List.of(), List.of(), new Entries(List.of(), 0, Optional.empty()), true);
+
     public ChangeSummary {
         prefixes = List.copyOf(prefixes);
         slices = List.copyOf(slices);
@@ -39,6 +42,10 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
     /// - `ranked`: the newest and the largest of `count` entries, the most important first
     /// - `burst`: the last changes of several entries that followed each other closely, as those of a script do
     public record Entries(List<ChangeEntry> ranked, long count, Optional<ChangeEntry> burst) {
+
+        public long countUnranked() {
+            return count - ranked.size();
+        }
 
         /// Returns the largest deletion, joined with those of other kinds of objects in its namespace.
         ///
@@ -80,7 +87,9 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
                     first.names(),
                     first.previous(),
                     ChangeEntry.Undo.READY,
-                    false));
+                    false,
+                    Optional.empty(),
+                    Optional.empty()));
         }
 
         private static Optional<String> findNamespaceKey(ChangeEntry entry) {

@@ -2,7 +2,6 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.history.KeySpace;
@@ -20,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Reads the changes that one member has not compacted yet, as far back as [BacklogPolicy] allows. That takes two
@@ -35,18 +33,22 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
 
     private static final int MAX_BASE_BYTES = 64 << 20;
 
+    private static final String OUT_OF_REACH = "the part that I can fetch has no change of that time";
+
     /// In hexadecimal. Any key shows whether a revision can be read.
     private static final List<String> PROBE_KEYS = List.of("00");
 
-    /// The message of an IOException is a clause for people.
-    public ChangeSummary.OfHistory summarize(KeyPattern wanted, Set<ChangeKind> kinds, long last, LeasedKeys leased)
+    /// Lists only the changes in `part`. `last` is the current revision. The message of an IOException is a clause for
+    /// people.
+    public ChangeSummary.OfHistory summarize(ChangeQuery query, Interval part, long last, LeasedKeys leased)
             throws IOException {
         var policy = new BacklogPolicy();
         var earliest = Math.max(1, last - policy.maxRevisions());
+        var end = Math.min(last, part.lastRevision());
         var oldest = etcd.readKeys(endpoint, TIMEOUT, keys -> findOldestRevision(keys, earliest, last))
                 .orElseThrow(() -> new IOException(endpoint + " did not answer"));
-        if (oldest == last) {
-            throw new IOException("etcd shows me no revision before the current one, as after a compaction");
+        if (oldest >= end) {
+            throw new IOException(oldest > earliest ? "a compaction has removed that time" : OUT_OF_REACH);
         }
         try (var watch = etcd.openChangeWatch(endpoint)) {
             var sample = new Backlog(watch, Math.max(oldest, last - BacklogPolicy.MIN_SAMPLE_REVISIONS), last);
@@ -55,10 +57,17 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
             }
         }
         var after = Math.max(oldest, last - policy.maxRevisions());
+        if (after >= end) {
+            throw new IOException(OUT_OF_REACH);
+        }
 
-        var counter = new ChangeCounter(wanted, kinds, toTime(after), toTime(last));
+        var counter = new ChangeCounter(query, toTime(after), toTime(end));
         try (var watch = etcd.openChangeWatch(endpoint)) {
-            counter.count(new Backlog(watch, after, last), Optional.of(readBase(wanted, after)), leased);
+            counter.count(
+                    new Backlog(watch, after, last),
+                    Optional.of(readBase(query.keys(), after)),
+                    leased,
+                    part.afterRevision());
         }
         return new ChangeSummary.OfHistory(counter.toSummary(true), after, last);
     }
@@ -67,7 +76,7 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
     private ChangeCounter.Base readBase(KeyPattern wanted, long revision) {
         var range = KeyRange.of(
                 KeySelection.ofUsualContainer(wanted).map(KeySelection::pattern).orElse(wanted.asPrefix()));
-        return new ChangeCounter.Base(revision, (_, visitor) -> {
+        return new ChangeCounter.Base(revision, toTime(revision), (_, visitor) -> {
             var keysLeft = new AtomicInteger(MAX_BASE_KEYS);
             var bytesLeft = new AtomicInteger(MAX_BASE_BYTES);
             try (var reader = etcd.openKeyReader(endpoint, TIMEOUT)) {

@@ -22,10 +22,22 @@ final class KeyState {
     /// When Kubernetes began to delete an object. `isKnown` is false if that was before the changes that are read.
     record Termination(long before, Instant at, boolean isKnown) {}
 
+    record Since(Instant at, boolean isExact) {}
+
     /// For an object that is terminating, this and `changedAt` are of its last write before that.
     long value = UNKNOWN;
 
     long changedAt;
+
+    /// When it got its value, or a time at which it already had it.
+    Optional<Since> since = Optional.empty();
+
+    /// When an object that no plan replaces took the place of a deleted one.
+    long recreatedAt;
+
+    /// Its last change is a deletion that the answer has.
+    boolean hasListedDeletion;
+
     long createdAt;
     long deletedAt;
     boolean isLeased;
@@ -52,8 +64,15 @@ final class KeyState {
 
     void setAbsent() {
         value = ABSENT;
+        since = Optional.empty();
         isLeased = false;
         termination = Optional.empty();
+    }
+
+    /// Returns how long it has had its value.
+    Optional<ChangeEntry.Age> findAge(Instant now) {
+        return since.filter(start -> !start.at().isAfter(now))
+                .map(start -> new ChangeEntry.Age(Duration.between(start.at(), now), start.isExact()));
     }
 
     void noteOverwrite(Instant at) {

@@ -7,6 +7,7 @@ import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.CrdKeys;
 import dev.quorate.core.keys.KeySelection;
 import java.util.ArrayList;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The words for one entry of `changes`.
@@ -17,26 +18,43 @@ record ChangeEntryText(ChangeEntry entry) {
     /// Further names are left out once the names take this much room.
     private static final int NAMES_LENGTH = 60;
 
-    /// Returns what has happened, and why its undo may do less than people expect.
-    String describe() {
-        return describeKeys() + "."
+    /// Returns what has happened, and why its undo may do less than people expect. The times of etcd's history are
+    /// made up, so its entries tell no age.
+    String describe(boolean hasTimes) {
+        return describeKeys() + entry.plan().map(" by my own plan "::concat).orElse("") + "."
                 + (entry.isBusy() ? " That happens often; `changes KEY` lists more." : "")
                 + switch (entry.undo()) {
                     case READY -> "";
-                    case PARTLY_CHANGED -> " Some have changed again since, and stay as they are.";
-                    case CHANGED ->
-                        Amounts.plural(entry.count(), " It has", " They have")
-                                + " changed again since, and this command overrides that too.";
+                    case PARTLY_CHANGED ->
+                        " Some have changed again since, and stay as they are unless you add `including changed`.";
+                    case CHANGED -> describeLaterChange();
                     case TOO_LARGE -> " That is too much for one plan, so ask for a longer prefix.";
                     case TERMINATING ->
                         " It is still terminating. Ask again when it is gone; revision "
                                 + entry.span().before() + " has it whole.";
-                    case FOR_KUBECTL -> " Delete such objects with kubectl, which runs their finalizers.";
+                    case FOR_KUBECTL -> " If such an object is unwanted, delete it with kubectl.";
                     case TOO_OLD -> " The deletion began before the changes that I have read.";
                     case BLOCKED -> " I leave keys alone that have a lease now, or are terminating.";
-                    case EXISTS_AGAIN -> Amounts.plural(entry.count(), " It exists again.", " They exist again.");
+                    case EXISTS_AGAIN ->
+                        Amounts.plural(entry.count(), " It was", " They were") + " created again since.";
                     case DONE -> " That is already undone.";
-                };
+                }
+                + (hasTimes && entry.undo().hasCommand() ? describeAge() : "");
+    }
+
+    private String describeLaterChange() {
+        return entry.counts().keySet().equals(Set.of(ChangeKind.DELETED))
+                ? Amounts.plural(entry.count(), " It was", " They were")
+                        + " written again since. This command puts back what was there before the deletion."
+                : Amounts.plural(entry.count(), " It has", " They have")
+                        + " changed again since, and this command overrides that too.";
+    }
+
+    private String describeAge() {
+        return entry.age()
+                .map(age -> " The returning value had stood for " + (age.isExact() ? "" : "at least ")
+                        + Amounts.roughly(age.length()) + ".")
+                .orElse("");
     }
 
     private String describeKeys() {

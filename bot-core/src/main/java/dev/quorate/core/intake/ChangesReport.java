@@ -1,20 +1,21 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.changelog.ChangeEntry;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.Interval;
+import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import java.io.IOException;
@@ -26,22 +27,28 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The answer to `changes`. It must fit one message in every chat: what overflows goes into a file, which is not
 /// private.
 ///
 /// - `commandSuffix`: names the cluster where the room has several
+/// - `plansByRevision`: the ids of the bot's own plans, by the revisions that their runs have written
 public record ChangesReport(
-        ChangesQuestion question, ClusterName cluster, String commandSuffix, SnapshotProvider snapshots) {
+        ChangesQuestion question,
+        ClusterName cluster,
+        String commandSuffix,
+        SnapshotProvider snapshots,
+        Map<Long, String> plansByRevision) {
     private static final int MAX_LENGTH = 2300;
-    /// The part of it that is kept for the sentences after the entries.
-    private static final int ENDING_LENGTH = 350;
 
-    /// The part that is kept for the counts, where no key is named.
-    private static final int PREFIXES_LENGTH = 750;
+    /// The part of it that is kept for the sentence on the entries that have no room.
+    private static final int HIDDEN_LENGTH = 150;
 
     private static final int MAX_PREFIXES = 6;
     private static final int MAX_PREFIX_LENGTH = 40;
@@ -52,11 +59,22 @@ public record ChangesReport(
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /// An entry of any source, with its rows. `at` only gives the order, because not every source has times.
+    private record Listed(ChangeEntry entry, Instant at, String when, List<Row> rows) {}
+
+    /// A person takes the first command. That must not undo a heartbeat, or a repair that the bot has just made.
+    private static final Comparator<Listed> ORDER = Comparator.comparing(
+                    (Listed one) -> one.entry().isBusy())
+            .thenComparing(one -> one.entry().plan().isPresent())
+            .thenComparing(Listed::at, Comparator.reverseOrder())
+            .thenComparing(Listed::entry, ChangeEntry.NEWEST_FIRST);
+
     public boolean hasLog() {
         return log().isOn() || !log().spans().isEmpty();
     }
 
-    public Report readLog(Instant now) {
+    /// Asks the change log, and for the time that it lacks etcd's history and the snapshots.
+    public Report read(Instant now) {
         var times = question.times();
         var from = times.isEmpty() ? now.minus(question.length()) : toInstant(times.getFirst(), now);
         var to = times.size() < 2 ? now : toInstant(times.getLast(), now);
@@ -68,77 +86,32 @@ public record ChangesReport(
             return reportNothing("The end, " + Utc.day(to) + ", is before the start, " + Utc.day(from) + ".");
         }
         var end = to.isAfter(now) ? now : to;
+        var query = new ChangeQuery(wanted(), question.kinds(), plansByRevision);
+        var gaps = List.of(Interval.ALWAYS);
+        var logged = ChangeSummary.EMPTY;
+        var problem = "";
         try {
-            return report(from, end, now, snapshots.summarizeChanges(cluster, wanted(), question.kinds(), from, end));
+            logged = hasLog() ? snapshots.summarizeChanges(cluster, query, from, end) : logged;
+            problem = logged.isComplete() ? "" : "A file of my change log is damaged, so some changes are missing. ";
+            gaps = Interval.listGaps(log());
         } catch (IOException e) {
-            return reportNothing("I could not read the change log of " + cluster + ": " + e.getMessage() + ".");
-        }
-    }
-
-    /// For a cluster without a change log. The snapshots are compared if etcd's history has nothing to undo, or if
-    /// the question names a time.
-    public Report readHistory() {
-        var rows = new ArrayList<Row>();
-        var source = "I keep no change log, and ";
-        var hasAnswer = false;
-        try {
-            var history = snapshots.summarizeHistory(cluster, wanted(), question.kinds());
-            var entries = history.summary().entries();
-            hasAnswer = entries.ranked().stream().anyMatch(one -> one.undo().hasCommand() && !one.isBusy());
-            rows.add(describe(history.summary(), " between revisions " + history.after() + " and " + history.last()));
-            addEntries(entries, entry -> "Revision " + (entry.span().before() + 1), rows);
-            addPrefixes(history.summary().prefixes(), rows);
-            source += "etcd's own history has no times."
-                    + (entries.count() > 0
-                            ? " The next compaction removes the earlier values, so act soon, or ask "
-                                    + BotCommand.SAVE_SNAPSHOT + " now."
-                            : "");
-        } catch (IOException e) {
-            rows.add(Row.headline("I cannot see the last changes of " + cluster + "."));
-            source += "could not read etcd's own history: " + e.getMessage() + ".";
+            problem = "I could not read my change log: " + e.getMessage() + ". ";
         }
 
-        if (!hasAnswer || (question.keys().isPresent() && !question.period().isEmpty())) {
-            source += addSnapshots(rows, hasAnswer);
-        } else if (question.keys().isPresent()) {
-            source += " Add `7d` to have my snapshots compared too.";
-        }
-        rows.add(Row.text(source));
-        return finish(rows);
+        var unlogged = new UnloggedChanges(
+                gaps.stream().filter(gap -> gap.overlaps(from, end)).toList(), from);
+        unlogged.readHistory(snapshots, cluster, query);
+        // Without a log, nobody can tell when a mistake happened, so the search goes on until it finds something.
+        var looksFurther = !hasLog()
+                && times.isEmpty()
+                && unlogged.listHistoryEntries().stream()
+                        .noneMatch(one -> one.undo().hasCommand() && !one.isBusy());
+        unlogged.compareSnapshots(snapshots, cluster, query, looksFurther ? Instant.MIN : from, end);
+        return report(new Time(from, end, now), logged, unlogged, problem);
     }
 
-    /// Returns a sentence with a leading space on what was compared.
-    private String addSnapshots(List<Row> rows, boolean hasAnswer) {
-        try {
-            var result = snapshots.compareSnapshots(cluster, wanted(), question.kinds());
-            var found = new ArrayList<Row>();
-            for (var one : result.found().stream()
-                    .filter(one -> one.entry().undo().hasCommand())
-                    .toList()) {
-                var when = "Between " + Utc.day(one.earlier().at()) + " and "
-                        + one.later().map(later -> Utc.day(later.at())).orElse("now");
-                var next = toRows(
-                        when, one.entry(), one.earlier().fileName(), one.later().map(Snapshot::fileName));
-                if (measure(hasAnswer ? rows : List.of()) + measure(found) + measure(next)
-                        <= MAX_LENGTH - ENDING_LENGTH) {
-                    found.addAll(next);
-                }
-            }
-            if (!found.isEmpty() && !hasAnswer) {
-                rows.clear();
-                rows.add(Row.headline("My snapshots of " + cluster + " show changes of " + wanted().word() + "."));
-            }
-            rows.addAll(found);
-            return result.oldest()
-                    .map(oldest -> " I compared my snapshots back to " + Utc.day(oldest.at())
-                            + (found.isEmpty()
-                                    ? ", and found nothing to undo."
-                                    : ". They cannot tell a mistake from the other changes of its time."))
-                    .orElse(" I have no snapshot to compare.");
-        } catch (IOException e) {
-            return " I cannot compare my snapshots: " + IoErrorText.describe(e) + ".";
-        }
-    }
+    /// The time that is asked for.
+    private record Time(Instant from, Instant to, Instant now) {}
 
     private ChangeLogState log() {
         return snapshots.scheduleState(cluster).changeLog();
@@ -156,34 +129,33 @@ public record ChangesReport(
         return Report.of(List.of(Row.headline(headline), Row.text(String.join(" ", log().describeSpans()))));
     }
 
-    private Report report(Instant from, Instant to, Instant now, ChangeSummary summary) {
-        var isOneDay = Utc.date(from).equals(Utc.date(to));
-        var rows = new ArrayList<Row>();
-        var when = question.times().isEmpty()
-                ? " in the last " + Amounts.inWords(question.length()).replaceFirst("^1 (?=\\S+$)", "")
-                : " from " + Utc.day(from) + " to " + (isOneDay ? Utc.clock(to) : Utc.day(to));
-        rows.add(describe(summary, when));
-        addEntries(summary.entries(), entry -> describeTime(entry.span().at(), now), rows);
-        addPrefixes(summary.prefixes(), rows);
+    /// `problem` is a sentence on the log with a trailing space, or empty.
+    private Report report(Time time, ChangeSummary logged, UnloggedChanges unlogged, String problem) {
+        var history = unlogged.history().map(ChangeSummary.OfHistory::summary).orElse(ChangeSummary.EMPTY);
+        var listed = listByImportance(logged, unlogged, time.now());
+        var count = listed.size()
+                + logged.entries().countUnranked()
+                + history.entries().countUnranked();
+        var counted = hasLog() ? logged : history;
+        var rows = new ArrayList<>(List.of(toHeadline(count, counted, time, unlogged, problem.isEmpty())));
 
-        var ending = new ArrayList<Row>();
-        var isCovered = log().spans().stream()
-                .anyMatch(span -> !span.first().at().isAfter(from)
-                        && (span.isGrowing() || !span.last().at().isBefore(to)));
-        if (!summary.isComplete()) {
-            ending.add(Row.text("A file of the log is damaged, so some changes are missing."));
-        } else if (!isCovered) {
-            ending.add(Row.text("My log does not cover all of that time. "
-                    + log().describeSpans().getFirst()));
+        var prefixes = describePrefixes(counted.prefixes());
+        var ending = Stream.of(problem + unlogged.describe(hasLog()), count == 0 ? describeNothing() : "")
+                .filter(text -> !text.isEmpty())
+                .map(text -> Row.text(text.strip()))
+                .toList();
+        var room = MAX_LENGTH - HIDDEN_LENGTH - measure(prefixes) - measure(ending);
+        if (logged.entries().count() > 0) {
+            addEntries(listed, count, logged.entries(), entry -> fromLog(entry, time.now()), rows, room);
+        } else {
+            addEntries(listed, count, history.entries(), entry -> fromHistory(entry, unlogged), rows, room);
         }
-        if (summary.entries().count() == 0) {
-            ending.add(Row.text("Keys with a lease do not count. If keys are missing, " + BotCommand.DIAGNOSE
-                    + " checks whether etcd has lost data, and `changes 7d` looks further back, at all keys."));
-        }
+        rows.addAll(prefixes);
 
-        var byTime = describeSlices(summary.slices(), Duration.between(from, to).toDays() < 1 ? TIME : DAY);
+        var byTime = describeSlices(
+                logged.slices(), Duration.between(time.from(), time.to()).toDays() < 1 ? TIME : DAY);
         if (question.keys().isEmpty()
-                && !summary.slices().isEmpty()
+                && !logged.slices().isEmpty()
                 && measure(rows) + measure(ending) + measure(byTime) <= MAX_LENGTH) {
             rows.addAll(byTime);
         }
@@ -191,30 +163,71 @@ public record ChangesReport(
         return finish(rows);
     }
 
+    private static String describeNothing() {
+        return "Keys with a lease do not count. If keys are missing, " + BotCommand.DIAGNOSE
+                + " checks whether etcd has lost data, and `changes 7d` looks further back, at all keys.";
+    }
+
+    /// The sources take turns, so that a busy log pushes out no entry of the others.
+    private List<Listed> listByImportance(ChangeSummary logged, UnloggedChanges unlogged, Instant now) {
+        var exact = logged.entries().ranked();
+        // A log that has no snapshot yet counts as a gap, and still has entries.
+        var ofHistory = unlogged.listHistoryEntries().stream()
+                .filter(entry -> exact.stream()
+                        .noneMatch(
+                                other -> other.span().before() == entry.span().before()));
+        var sources = List.of(
+                exact.stream().map(entry -> fromLog(entry, now)).toList(),
+                ofHistory.map(entry -> fromHistory(entry, unlogged)).toList(),
+                unlogged.listSnapshotEntries().stream().map(this::fromSnapshots).toList());
+        return IntStream.range(0, sources.stream().mapToInt(List::size).sum())
+                .boxed()
+                .flatMap(rank -> sources.stream()
+                        .flatMap(source -> source.stream().skip(rank).limit(1)))
+                .sorted(Comparator.comparing(
+                        one -> one.entry().isBusy() || !one.entry().undo().hasCommand()))
+                .toList();
+    }
+
     private static String describeTime(Instant at, Instant now) {
         return (Utc.date(at).equals(Utc.date(now)) ? Utc.clock(at) : Utc.day(at)) + ", "
                 + Amounts.roughly(Duration.between(at, now)) + " ago";
     }
 
-    /// It says what was found, and not what happened: the source may lack a part of that time.
-    private Row describe(ChangeSummary summary, String when) {
+    /// It says "no change" only of a time that was read.
+    private Row toHeadline(long count, ChangeSummary counted, Time time, UnloggedChanges unlogged, boolean isLogWhole) {
         var noun = question.kinds().equals(Set.of(ChangeKind.DELETED)) ? "deletion" : "change";
-        var count = summary.entries().count();
-        var entries = count == 0 ? "no " + noun : Amounts.count(count, noun);
-        var writes = summary.prefixes().stream()
+        var writes = counted.prefixes().stream()
                 .mapToLong(ChangeSummary.Prefix::written)
                 .sum();
-        var found = question.keys().isPresent()
-                ? entries + " of " + wanted().word()
-                : entries + " and " + Amounts.count(writes, "write");
-        return Row.headline("I found " + found + " in " + cluster + when + ".");
+        var found = (count == 0 ? "no " + noun : Amounts.count(count, noun))
+                + (question.keys().isPresent()
+                        ? " of " + wanted().word()
+                        : writes == 0 ? "" : " and " + Amounts.count(writes, "write"))
+                + " in " + cluster;
+        var history = unlogged.history().orElse(null);
+        if (count > counted.entries().count()) {
+            return Row.headline("I found " + found + ".");
+        }
+        if (history != null && !hasLog()) {
+            return Row.headline(
+                    "I found " + found + " between revisions " + history.after() + " and " + history.last() + ".");
+        }
+        var isOneDay = Utc.date(time.from()).equals(Utc.date(time.to()));
+        var when = question.times().isEmpty()
+                ? " in the last " + Amounts.inWords(question.length()).replaceFirst("^1 (?=\\S+$)", "")
+                : " from " + Utc.day(time.from()) + " to " + (isOneDay ? Utc.clock(time.to()) : Utc.day(time.to()));
+        return Row.headline(
+                count > 0 || (isLogWhole && unlogged.hasReadAll())
+                        ? "I found " + found + when + "."
+                        : "I cannot see all that happened" + when + ". Where I could look, I found " + found + ".");
     }
 
-    private void addPrefixes(List<ChangeSummary.Prefix> all, List<Row> rows) {
+    private List<Row> describePrefixes(List<ChangeSummary.Prefix> all) {
         if (question.keys().isPresent() || all.isEmpty()) {
-            return;
+            return List.of();
         }
-        rows.add(Row.text("By prefix; `changes PREFIX` also lists the writes:"));
+        var rows = new ArrayList<>(List.of(Row.text("By prefix; `changes PREFIX` also lists the writes:")));
         all.stream()
                 .limit(MAX_PREFIXES)
                 .forEach(one -> rows.add(toRow(TextEscaper.truncate(one.name(), MAX_PREFIX_LENGTH), one)));
@@ -223,6 +236,7 @@ public record ChangesReport(
                 .reduce(ChangeSummary.Prefix::plus)
                 .ifPresent(rest -> rows.add(
                         toRow(Amounts.count(all.size() - MAX_PREFIXES, "other prefix", "other prefixes"), rest)));
+        return rows;
     }
 
     private static List<Row> describeSlices(List<ChangeSummary.Slice> slices, DateTimeFormatter format) {
@@ -233,36 +247,43 @@ public record ChangesReport(
         return rows;
     }
 
-    /// Adds as many as fit, and always the most important one.
-    private void addEntries(ChangeSummary.Entries entries, Function<ChangeEntry, String> when, List<Row> rows) {
-        var joined = entries.joinLargestWithItsNamespace();
+    /// Adds as many of `count` entries as fit into this length, and always the most important one. `joinable` are those
+    /// of the one source whose entries are also offered together.
+    private void addEntries(
+            List<Listed> listed,
+            long count,
+            ChangeSummary.Entries joinable,
+            Function<ChangeEntry, Listed> toListed,
+            List<Row> rows,
+            int length) {
+        var joined = joinable.joinLargestWithItsNamespace();
         joined.ifPresent(all -> {
             rows.add(
                     Row.text("Several kinds of objects of one namespace were deleted together. This brings them back in"
                             + " one plan:"));
-            rows.add(toRows("", all).getLast());
+            rows.add(toListed.apply(all).rows().getLast());
         });
 
-        var room = MAX_LENGTH - ENDING_LENGTH - (question.keys().isPresent() ? 0 : PREFIXES_LENGTH) - measure(rows);
-        var shown = new ArrayList<ChangeEntry>();
-        for (var entry : entries.ranked()) {
-            room -= measure(toRows(when.apply(entry), entry));
+        var room = length - measure(rows);
+        var shown = new ArrayList<Listed>();
+        for (var one : listed) {
+            room -= measure(one.rows());
             if (shown.isEmpty() || (room >= 0 && shown.size() < MAX_ENTRIES)) {
-                shown.add(entry);
+                shown.add(one);
             }
         }
-        shown.sort(Comparator.comparing(ChangeEntry::isBusy).thenComparing(ChangeEntry.NEWEST_FIRST));
-        shown.forEach(entry -> rows.addAll(toRows(when.apply(entry), entry)));
+        shown.sort(ORDER);
+        shown.forEach(one -> rows.addAll(one.rows()));
 
-        if (question.keys().isPresent() && joined.isEmpty() && entries.burst().isPresent()) {
-            var burst = entries.burst().get();
+        if (question.keys().isPresent() && joined.isEmpty() && joinable.burst().isPresent()) {
+            var burst = toListed.apply(joinable.burst().get());
             var together = List.of(
-                    Row.text(when.apply(burst) + ", all together: " + new ChangeEntryText(burst).describeCounts()
+                    Row.text(burst.when() + ", all together: " + new ChangeEntryText(burst.entry()).describeCounts()
                             + ". If one script did all that:"),
-                    toRows("", burst).getLast());
-            rows.addAll(measure(rows) + measure(together) <= MAX_LENGTH - ENDING_LENGTH ? together : List.of());
+                    burst.rows().getLast());
+            rows.addAll(measure(rows) + measure(together) <= length ? together : List.of());
         }
-        var hidden = entries.count() - shown.size();
+        var hidden = count - shown.size();
         if (hidden > 0) {
             rows.add(Row.text(
                     "These are the newest and the largest. To see the other " + hidden + ", name a longer prefix"
@@ -272,7 +293,7 @@ public record ChangesReport(
         }
     }
 
-    private List<Row> toRows(String when, ChangeEntry entry) {
+    private Listed fromLog(ChangeEntry entry, Instant now) {
         var span = entry.span();
         RestorePoint from = new RestorePoint.AtRevision(span.before());
         RestorePoint to = new RestorePoint.AtRevision(span.last());
@@ -288,15 +309,42 @@ public record ChangesReport(
                 && log().spans().stream()
                         .anyMatch(one -> span.before() < one.first().revision());
         var source = isTooOld ? ", before my oldest snapshot, so only etcd's history may have it" : "";
-        return toRows(when + source, entry, from.word(), Optional.of(to.word()));
+        var when = describeTime(span.at(), now) + source;
+        return toListed(
+                entry, span.at(), when, new ChangeEntryText(entry).describe(true), from.word(), Optional.of(to.word()));
     }
 
-    private List<Row> toRows(String when, ChangeEntry entry, String from, Optional<String> to) {
-        var text = Row.text(when + ": " + new ChangeEntryText(entry).describe());
+    private Listed fromHistory(ChangeEntry entry, UnloggedChanges unlogged) {
+        var span = entry.span();
+        return toListed(
+                entry,
+                unlogged.findGapOf(entry).map(Interval::end).orElse(Instant.MAX),
+                "Revision " + (span.before() + 1),
+                new ChangeEntryText(entry).describe(false),
+                Long.toString(span.before()),
+                Optional.of(Long.toString(span.last())));
+    }
+
+    private Listed fromSnapshots(SnapshotComparer.Found found) {
+        var time = found.interval();
+        return toListed(
+                found.entry(),
+                time.start(),
+                "Between " + Utc.day(time.start()) + " and " + (time.until().isEmpty() ? "now" : Utc.day(time.end())),
+                new ChangeEntryText(found.entry()).describe(false)
+                        + (found.spansRestore() ? " The whole cluster was restored in that time." : ""),
+                found.earlier().word().orElseThrow(),
+                found.later().word());
+    }
+
+    private Listed toListed(
+            ChangeEntry entry, Instant at, String when, String words, String from, Optional<String> to) {
+        var text = Row.text(when + ": " + words);
         var keys = ChangeEntryText.shorten(entry.keys(), MAX_PATTERN_LENGTH);
-        return entry.undo().hasCommand()
+        var rows = entry.undo().hasCommand()
                 ? List.of(text, toRow(entry.toRequest(keys, from, to).command()))
                 : List.of(text);
+        return new Listed(entry, at, when, rows);
     }
 
     private static int measure(List<Row> rows) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
@@ -11,10 +12,12 @@ import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
@@ -23,6 +26,7 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.question.BriefDiagnosis;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.DiagnoseQuestion;
@@ -38,14 +42,20 @@ import dev.quorate.core.run.LastingCause;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Answers the questions about a cluster: one observation, then the report. They work while a run is under way.
 public record ClusterQuestionHandler(
@@ -59,6 +69,7 @@ public record ClusterQuestionHandler(
         Supplier<SnapshotProvider> snapshots,
         Clock clock) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterQuestionHandler.class);
     private static final Duration HALT_WAIT = Duration.ofSeconds(20);
 
     void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
@@ -145,23 +156,48 @@ public record ClusterQuestionHandler(
         return new BriefDiagnosis(known, advice).withNextStep(report);
     }
 
-    /// The change log needs no observation, so it answers at once while etcd is down. The next step follows then.
+    /// The change log needs no observation, so its answer does not wait for one while etcd is down. The next step
+    /// follows then.
     private void answerChanges(IncomingMessage incoming, ChangesQuestion question, ClusterReader cluster)
             throws InterruptedException {
         var name = cluster.inventory().name();
         var now = clock.now();
         var suffix = rooms.clusters(incoming).size() > 1 ? " on " + name : "";
-        var changes = new ChangesReport(question, name, suffix, snapshots.get());
+        var changes = new ChangesReport(question, name, suffix, snapshots.get(), findOwnWrites(name, now));
         if (changes.hasLog()) {
-            sendReport(incoming, question, changes.readLog(now), name, now);
+            sendReport(incoming, question, changes.read(now), name, now);
         }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast));
         if (!changes.hasLog()) {
-            sendReport(incoming, question, addNextStep(changes.readHistory(), question, cluster, seen), name, now);
+            sendReport(incoming, question, addNextStep(changes.read(now), question, cluster, seen), name, now);
         } else if (!(seen.health() instanceof ClusterHealth.Clear)) {
             var outage = Report.of(List.of(Report.Row.headline(StatusHeadline.of(seen))));
             sendReport(incoming, question, addNextStep(outage, question, cluster, seen), name, now);
         }
+    }
+
+    /// Returns the ids of the plans that have written keys, by those revisions. After a loss of data, revisions repeat,
+    /// so earlier runs do not count. The answer needs none of this, and must not depend on the store.
+    private Map<Long, String> findOwnWrites(ClusterName cluster, Instant now) {
+        var breaks = snapshots.get().scheduleState(cluster).changeLog().interruptions().stream()
+                .filter(one -> one.cause() == ChangeLogState.Cause.BREAK)
+                .map(one -> one.before().at());
+        var since = Stream.concat(breaks, Stream.of(now.minus(KeyFolder.JOURNAL_LIFETIME)))
+                .max(Instant::compareTo)
+                .orElseThrow();
+        var plans = new HashMap<Long, String>();
+        try {
+            for (var run : recorder.listProposedSince(cluster, since)) {
+                for (var action : run.plan().actions(Action.OnKeys.class).toList()) {
+                    KeyFolder.listWrittenRevisions(Path.of(action.path()))
+                            .forEach(
+                                    revision -> plans.put(revision, run.digest().brief()));
+                }
+            }
+        } catch (IOException | AuditRecord.StoreException e) {
+            LOG.warn("`changes` cannot mark the runs of {}: {}", cluster, e.toString());
+        }
+        return plans;
     }
 
     /// Observes as for `health`, so that no other answer knows less about lost data. `focus` are a plan's hosts.

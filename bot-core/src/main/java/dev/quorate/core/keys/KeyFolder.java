@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,6 +23,9 @@ public record KeyFolder(Path path) {
     /// So long a file may wait for its plan to be recorded.
     private static final Duration UNUSED_LIFETIME = Duration.ofMinutes(5);
 
+    /// A journal has no key and no value. It stays as long as the change log, whose entries it explains.
+    public static final Duration JOURNAL_LIFETIME = Duration.ofDays(7);
+
     public static KeyFolder beside(SnapshotFolder snapshots) {
         return new KeyFolder(snapshots.path().resolve("keys"));
     }
@@ -32,6 +36,13 @@ public record KeyFolder(Path path) {
 
     private static Path undoJournalOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".undo");
+    }
+
+    /// Returns the revisions that the run of this file has written, also in an abort.
+    public static List<Long> listWrittenRevisions(Path file) throws IOException {
+        var revisions = new ArrayList<>(KeyJournal.listRevisions(journalOf(file)));
+        revisions.addAll(KeyJournal.listRevisions(undoJournalOf(file)));
+        return revisions;
     }
 
     static Path createUndoJournal(Path file) throws IOException {
@@ -73,16 +84,21 @@ public record KeyFolder(Path path) {
         if (!Files.isDirectory(path)) {
             return;
         }
-        try (var files = Files.newDirectoryStream(path, "*{" + FILE_SUFFIX + "," + KeptKeys.FILE_SUFFIX + "}")) {
-            for (var file : files) {
+        try (var files =
+                Files.newDirectoryStream(path, "*{" + FILE_SUFFIX + "," + KeptKeys.FILE_SUFFIX + ",.journal}")) {
+            for (var found : files) {
+                var file = Path.of(found.toString().replaceFirst("\\.journal$", ""));
                 var hasRun = journalOf(file).toFile().length() > 0;
-                var age = Duration.between(
-                        Files.getLastModifiedTime(hasRun ? journalOf(file) : file)
-                                .toInstant(),
-                        now);
+                var modified = (hasRun ? journalOf(file) : found).toFile().lastModified();
+                var age = Duration.between(Instant.ofEpochMilli(modified), now);
                 var lifetime =
                         hasRun || file.toString().endsWith(KeptKeys.FILE_SUFFIX) ? KeptKeys.LIFETIME : UNUSED_LIFETIME;
-                if (age.compareTo(lifetime) > 0 && !pathsInUse.get().contains(file.toString())) {
+                if (age.compareTo(lifetime) <= 0 || pathsInUse.get().contains(file.toString())) {
+                    continue;
+                }
+                if (hasRun && age.compareTo(JOURNAL_LIFETIME) <= 0) {
+                    Files.deleteIfExists(file);
+                } else {
                     delete(file);
                 }
             }

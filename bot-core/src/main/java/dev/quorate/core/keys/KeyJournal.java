@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// What has become of each key of a [KeyFile]. Each line is a word and some numbers; keys appear only as their numbers.
@@ -25,6 +26,8 @@ final class KeyJournal implements Closeable {
     private static final long PENDING = 0;
     private static final long CHANGED = -1;
     private static final long UNKNOWN = -2;
+
+    private static final Pattern WRITTEN = Pattern.compile("written (\\d{1,18})\n");
 
     /// `keys` are numbers in the file. The transaction can only have been applied after the revision `after`.
     record Batch(long after, List<Integer> keys) {}
@@ -55,6 +58,15 @@ final class KeyJournal implements Closeable {
     /// Whether it exists, and nothing was ever sent.
     static boolean isEmpty(Path path) {
         return Files.isRegularFile(path) && path.toFile().length() == 0;
+    }
+
+    /// Returns the revisions of a journal's writes. It only reads, so a run may be writing meanwhile.
+    static List<Long> listRevisions(Path path) throws IOException {
+        var text = Files.exists(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";
+        return WRITTEN.matcher(text)
+                .results()
+                .map(line -> Long.valueOf(line.group(1)))
+                .toList();
     }
 
     private void apply(String line) {

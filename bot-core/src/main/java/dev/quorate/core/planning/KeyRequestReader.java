@@ -1,5 +1,7 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.changelog.ChangeQuery;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -118,13 +120,13 @@ public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster
         var kinds = keys.reverted().isPresent()
                 ? Set.of(ChangeKind.DELETED, ChangeKind.OVERWRITTEN)
                 : Set.of(ChangeKind.DELETED);
+        var query = new ChangeQuery(keys.pattern(), kinds);
         var changes = BotCommand.changes(keys.pattern());
         try {
             var summary = seen.schedule().changeLog().isOn()
-                    ? snapshots.summarizeChanges(
-                            seen.name(), keys.pattern(), kinds, keys.at().orElse(Instant.EPOCH), seen.at())
+                    ? snapshots.summarizeChanges(seen.name(), query, keys.at().orElse(Instant.EPOCH), seen.at())
                     : snapshots
-                            .summarizeHistory(seen.name(), keys.pattern(), kinds)
+                            .summarizeHistory(seen.name(), query, Interval.ALWAYS)
                             .summary();
             var open = summary.entries().ranked().stream()
                     .filter(entry -> entry.undo().hasCommand() && !entry.isBusy())

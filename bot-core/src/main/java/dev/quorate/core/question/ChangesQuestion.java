@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `changes`: what has happened to some keys, and how to undo it. Without a key, it lists the deletions and counts the
-/// writes. Its answer comes from the change log, or else from etcd's history and the snapshots.
+/// writes. Its answer comes from the change log, etcd's history and the snapshots.
 ///
 /// - `period`: as a command takes it; empty if none was named
 /// - `length`: how far it reaches back from now, unless `times` has the start, and maybe the end

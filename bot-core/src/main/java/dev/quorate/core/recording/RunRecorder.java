@@ -14,6 +14,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -251,6 +252,16 @@ public final class RunRecorder {
                 .map(this::progress)
                 .filter(run -> run.digest().startsWith(digest))
                 .findFirst();
+    }
+
+    /// Returns the runs of a cluster that were planned after this time, as they were proposed. The newest comes first.
+    public List<RunProgress> listProposedSince(ClusterName cluster, Instant since) {
+        return audit.runs(cluster).stream()
+                .map(audit::entries)
+                .takeWhile(
+                        entries -> !entries.isEmpty() && entries.getFirst().at().isAfter(since))
+                .map(entries -> RunProgress.of(entries.subList(0, 1)))
+                .toList();
     }
 
     /// Takes no lock, so that a store that hangs delays no scrape.

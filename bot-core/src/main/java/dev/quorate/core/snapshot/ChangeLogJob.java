@@ -1,11 +1,10 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -320,10 +319,12 @@ final class ChangeLogJob {
         return reading;
     }
 
-    ChangeSummary summarize(KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) throws IOException {
+    /// It brings the published spans up to date, because the caller looks for the gaps between them.
+    ChangeSummary summarize(ChangeQuery query, Instant from, Instant to) throws IOException {
+        log.forgetListing();
+        var _ = log.refresh();
         try (var reading = new ChangeLogReading(log, calls, host.isLeading())) {
-            return reading.run(
-                    catalog -> new ChangeLogSummarizer(index, reading, from, to).summarize(catalog, wanted, kinds));
+            return reading.run(catalog -> new ChangeLogSummarizer(index, reading, from, to).summarize(catalog, query));
         }
     }
 }

@@ -3,31 +3,32 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.StoredKeys;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Chooses the files and the snapshots that tell what has changed in a span of time, and what has become of it.
 record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instant from, Instant to) {
 
     /// The reading begins at a snapshot from before `from`, which has the earlier values and leases. The changes
-    /// between `to` and the newest snapshot are skipped, because that snapshot has their result.
-    ChangeSummary summarize(ChangeLogCatalog catalog, KeyPattern wanted, Set<ChangeKind> kinds) throws IOException {
-        var counter = new ChangeCounter(wanted, kinds, from, to);
+    /// between `to` and the newest snapshot are skipped, because that snapshot has their result. The
+    /// changes up to a stretch's oldest snapshot get no entry, because the log has no earlier values for them.
+    ChangeSummary summarize(ChangeLogCatalog catalog, ChangeQuery query) throws IOException {
+        var counter = new ChangeCounter(query, from, to);
 
         for (var stretch : catalog.stretches()) {
             var isLast = stretch.equals(catalog.stretches().getLast());
             var later = stretch.bases().stream()
                     .findFirst()
                     .filter(newest -> isLast && newest.at().isAfter(to));
+            var oldest =
+                    stretch.toSpan(false).map(span -> span.first().revision()).orElse(0L);
             if (!stretch.end().at().isBefore(from) && !stretch.start().at().isAfter(to)) {
                 var base = stretch.toSpan(false).map(span -> span.findBase(new RestorePoint.AtTime(from)));
                 var baseRevision = base.map(Snapshot::revision).orElse(0L);
@@ -36,25 +37,27 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
                 var files = stretch.listFiles(first, stretch.end().revision()).stream()
                         .filter(file -> (!file.to().isBefore(from) || file.last() > baseRevision)
                                 && !file.from().isAfter(end));
-                count(counter, files.toList(), first, base);
+                count(counter, files.toList(), first, base, oldest);
             }
             if (later.isPresent()) {
                 var first = later.get().revision() + 1;
-                count(counter, stretch.listFiles(first, stretch.end().revision()), first, later);
+                count(counter, stretch.listFiles(first, stretch.end().revision()), first, later, oldest);
             }
         }
         return counter.toSummary(reading.problems().isEmpty());
     }
 
-    private void count(ChangeCounter counter, List<ChangeLogFile> files, long first, Optional<Snapshot> base)
+    private void count(
+            ChangeCounter counter, List<ChangeLogFile> files, long first, Optional<Snapshot> base, long oldest)
             throws IOException {
         var onDisk = base.filter(index.catalogWithoutRecord()::isOnDisk);
-        counter.count(reading.open(files, first)::nextChange, onDisk.map(this::toBase), index.readLeasedKeys(base));
+        counter.count(
+                reading.open(files, first)::nextChange, onDisk.map(this::toBase), index.readLeasedKeys(base), oldest);
     }
 
     private ChangeCounter.Base toBase(Snapshot snapshot) {
         var path = index.ports().folder().path().resolve(snapshot.fileName());
-        return new ChangeCounter.Base(snapshot.revision(), (isWanted, visitor) -> {
+        return new ChangeCounter.Base(snapshot.revision(), snapshot.at(), (isWanted, visitor) -> {
             try {
                 StoredKeys.scan(path, snapshot.revision(), isWanted, visitor);
             } catch (IOException _) {

@@ -1,6 +1,8 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
@@ -8,7 +10,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Plan;
@@ -19,9 +20,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
 public interface SnapshotProvider {
@@ -41,22 +42,22 @@ public interface SnapshotProvider {
     }
 
     /// Reads the change log, which may take long. The message of an IOException is a clause for people.
-    default ChangeSummary summarizeChanges(
-            ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to)
+    default ChangeSummary summarizeChanges(ClusterName cluster, ChangeQuery query, Instant from, Instant to)
             throws IOException {
         throw new IOException("I keep no change log of " + cluster);
     }
 
     /// Like `summarizeChanges`, from the history that etcd has not compacted yet.
-    default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+    default ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, ChangeQuery query, Interval part)
             throws IOException {
         throw new IOException("this cluster does not send its changes");
     }
 
-    /// Like `summarizeChanges`, from the differences between the snapshots on the bot's disk.
-    default SnapshotComparer.Result compareSnapshots(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
-            throws IOException {
-        return new SnapshotComparer.Result(List.of(), Optional.empty());
+    /// Like `summarizeChanges`, from the differences between the snapshots on the bot's disk, the ends of the
+    /// change log's spans, and the present.
+    default SnapshotComparer.Result compareSnapshots(
+            ClusterName cluster, ChangeQuery query, Predicate<Interval> isNeeded) throws IOException {
+        return SnapshotComparer.Result.NONE;
     }
 
     /// Reads the keys of a moment from the change log alone. Empty if that does not reach it.

@@ -1,20 +1,19 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
-import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -23,10 +22,8 @@ import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -302,43 +299,30 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
-    public ChangeSummary summarizeChanges(
-            ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to)
+    public ChangeSummary summarizeChanges(ClusterName cluster, ChangeQuery query, Instant from, Instant to)
             throws IOException {
         var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
         return changeLog.isPresent()
-                ? changeLog.get().summarize(wanted, kinds, from, to)
-                : SnapshotProvider.super.summarizeChanges(cluster, wanted, kinds, from, to);
+                ? changeLog.get().summarize(query, from, to)
+                : SnapshotProvider.super.summarizeChanges(cluster, query, from, to);
     }
 
     @Override
-    public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
+    public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, ChangeQuery query, Interval part)
             throws IOException {
         var known = Objects.requireNonNull(clusters.get(cluster)).known();
         var leased = known.readLeasedKeys(known.catalogWithoutRecord().latestOnDisk());
-        return known.ports().source().summarizeHistory(wanted, kinds, leased, clock);
+        return known.ports().source().summarizeHistory(query, part, leased, clock);
     }
 
     @Override
-    public SnapshotComparer.Result compareSnapshots(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds)
-            throws IOException {
-        var known = Objects.requireNonNull(clusters.get(cluster)).known();
-        var catalog = known.catalogWithoutRecord();
-        var states = new ArrayList<SnapshotComparer.State>();
-        known.ports()
-                .source()
-                .findLiveKeys()
-                .ifPresent(keys -> states.add(new SnapshotComparer.State(Optional.empty(), keys)));
-        catalog.undamaged()
-                .filter(one -> catalog.isOnDisk(one) && !one.isOfAnotherTool() && !one.isReplayed())
-                .forEach(one -> states.add(new SnapshotComparer.State(
-                        Optional.of(one),
-                        RestoreComparer.keysIn(Path.of(one.path()), one.revision())
-                                .source())));
-
+    public SnapshotComparer.Result compareSnapshots(
+            ClusterName cluster, ChangeQuery query, Predicate<Interval> isNeeded) throws IOException {
+        var found = Objects.requireNonNull(clusters.get(cluster));
+        var states = new ComparableStates(found.known(), found.changeLog()).list();
         var deadline = clock.elapsed().plus(COMPARISON_TIME);
         return SnapshotComparer.compare(
-                wanted, kinds, states, () -> clock.elapsed().compareTo(deadline) < 0);
+                query, states, isNeeded, () -> clock.elapsed().compareTo(deadline) < 0);
     }
 
     @Override

@@ -1,20 +1,21 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.changelog.HistorySummarizer;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.keys.HistoryKeySource;
 import dev.quorate.core.keys.PastKeys;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
@@ -100,18 +101,25 @@ public final class SnapshotSource {
     }
 
     /// Asks a follower if one serves, because the member applies no write while it loads its history.
-    ChangeSummary.OfHistory summarizeHistory(KeyPattern wanted, Set<ChangeKind> kinds, LeasedKeys leased, Clock clock)
+    ChangeSummary.OfHistory summarizeHistory(ChangeQuery query, Interval part, LeasedKeys leased, Clock clock)
             throws IOException {
         var member = findServingFollower().orElseThrow(() -> new IOException("no member has a quorum"));
         var last = ((EndpointView.Current) member.reading()).revision();
-        return new HistorySummarizer(etcd, member.endpoint(), clock).summarize(wanted, kinds, last, leased);
+        return new HistorySummarizer(etcd, member.endpoint(), clock).summarize(query, part, last, leased);
     }
 
+    /// Asks all members at once, because a person waits, also while none answers.
     private Optional<EndpointView.Answered> findServingFollower() {
-        return readEndpoints().stream()
-                .filter(EndpointView.Answered::isServing)
-                .min(Comparator.comparing(
-                        view -> view.status().memberId().equals(view.status().leader())));
+        try {
+            return BatchRunner.mapAllInParallel(endpoints, endpoint -> etcd.observe(endpoint, READ_TIMEOUT)).stream()
+                    .flatMap(view -> view instanceof EndpointView.Answered one ? Stream.of(one) : Stream.empty())
+                    .filter(EndpointView.Answered::isServing)
+                    .min(Comparator.comparing(view ->
+                            view.status().memberId().equals(view.status().leader())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /// Returns the keys that the cluster serves now, unless it has no quorum.

@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class ChangeFinderTest {
 
     private final List<ChangeRecord.Received> log = new ArrayList<>();
     private final Map<String, Long> created = new HashMap<>();
+    private final Map<Long, String> plans = new HashMap<>();
     private Instant now = Instant.parse("2026-12-30T03:00:00Z");
     private Instant from = now;
     private Optional<Instant> to = Optional.empty();
@@ -67,9 +69,10 @@ final class ChangeFinderTest {
     }
 
     private ChangeSummary summarize(String word, Set<ChangeKind> kinds) throws IOException {
-        var counter = new ChangeCounter(KeyPattern.parse(word).orElseThrow(), kinds, from, to.orElse(now));
+        var counter = new ChangeCounter(
+                new ChangeQuery(KeyPattern.parse(word).orElseThrow(), kinds, plans), from, to.orElse(now));
         var left = new ArrayDeque<>(log);
-        counter.count(() -> Optional.ofNullable(left.poll()), Optional.empty(), new LeasedKeys());
+        counter.count(() -> Optional.ofNullable(left.poll()), Optional.empty(), new LeasedKeys(), 0);
         return counter.toSummary(true);
     }
 
@@ -279,6 +282,64 @@ final class ChangeFinderTest {
                         "/a/revoked/1 from 1002 to 1003 including changed",
                         "/a/default/1 from 1001 to 1002 including changed",
                         "DONE");
+    }
+
+    @Test
+    void a_deletion_that_a_client_has_written_over_is_one_entry_with_the_age_of_its_value() throws IOException {
+        prepare("/pg/config");
+        put("/pg/a", "new", 0);
+        delete("/pg/config");
+        put("/pg/config", "defaults", 0);
+        put("/pg/b", "new", 0);
+
+        assertThat(listUndos("/pg/config")).containsExactly("/pg/config from 1001 to 1002 including changed");
+        assertThat(summarize("/pg/config").entries().ranked().getFirst().age())
+                .contains(new ChangeEntry.Age(Duration.ofMillis(3_600_200), true));
+        assertThat(listUndos("/pg/"))
+                .containsExactly(
+                        "/pg/b from 1003 to 1004",
+                        "/pg/config from 1001 to 1002 including changed",
+                        "/pg/a from 1000 to 1001");
+        assertThat(summarize("/pg/config", Set.of(ChangeKind.CREATED)).entries().ranked())
+                .hasSize(1);
+    }
+
+    @Test
+    void a_creation_is_an_entry_if_the_deletion_was_before_the_time_asked_for() throws IOException {
+        prepare("/pg/config");
+        delete("/pg/config");
+        from = now.plusMillis(1);
+        put("/pg/config", "defaults", 0);
+
+        assertThat(listUndos("/pg/")).containsExactly("/pg/config from 1001 to 1002");
+    }
+
+    @Test
+    void the_writes_of_a_run_are_an_entry_of_their_own() throws IOException {
+        prepare("/a/b/1");
+        delete("/a/b/1");
+        put("/a/b/0", "client", 0);
+        put("/a/b/1", "old", 0);
+        plans.put(revision, "7f3a91c2");
+
+        assertThat(summarize("/a/", ChangeKind.ALL).entries().ranked())
+                .extracting(entry -> describeUndo(entry) + " " + entry.plan().orElse("client"))
+                .containsExactlyInAnyOrder(
+                        "DONE client", "/a/b/0 from 1001 to 1002 client", "/a/b/1 from 1002 to 1003 7f3a91c2");
+    }
+
+    @Test
+    void a_recreated_object_has_a_command_only_if_a_plan_would_replace_it() throws IOException {
+        var claim = "/registry/persistentvolumeclaims/shop/data";
+        var secret = "/registry/secrets/shop/login";
+        prepare(claim, secret);
+        for (var key : List.of(claim, secret)) {
+            delete(key);
+            put(key, LIVE.replace("x", "new"), 0);
+        }
+
+        assertThat(listUndos("/registry/"))
+                .containsExactly(secret + " from 1002 to 1003 including changed", "EXISTS_AGAIN");
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Snapshot;
@@ -81,8 +83,7 @@ final class PointInTimeRestoreTest {
         return bot.scheduler()
                 .summarizeChanges(
                         LoggingBot.PROD,
-                        KeyPattern.ALL,
-                        Set.of(ChangeKind.DELETED),
+                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
                         bot.clock.now().minusSeconds(3600),
                         bot.clock.now());
     }
@@ -146,7 +147,9 @@ final class PointInTimeRestoreTest {
         client.revoke(lease);
         var last = write("/other/", 150);
 
-        var history = bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL, Set.of(ChangeKind.DELETED));
+        var history = bot.scheduler()
+                .summarizeHistory(
+                        LoggingBot.PROD, new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)), Interval.ALWAYS);
 
         assertThat(List.of(history.after(), history.last())).containsExactly(compacted, last);
         assertThat(List.of(summarize(), history.summary()))
@@ -156,8 +159,11 @@ final class PointInTimeRestoreTest {
                         .containsExactly("/shop/ from " + compacted));
 
         client.compact(last);
-        assertThatThrownBy(() ->
-                        bot.scheduler().summarizeHistory(LoggingBot.PROD, KeyPattern.ALL, Set.of(ChangeKind.DELETED)))
+        assertThatThrownBy(() -> bot.scheduler()
+                        .summarizeHistory(
+                                LoggingBot.PROD,
+                                new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
+                                Interval.ALWAYS))
                 .hasMessageContaining("compaction");
     }
 

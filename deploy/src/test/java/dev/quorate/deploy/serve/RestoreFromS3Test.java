@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.contract.S3Server;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.port.Cancellation;
@@ -117,8 +118,7 @@ final class RestoreFromS3Test {
         var _ = bot.scheduler()
                 .summarizeChanges(
                         LoggingBot.PROD,
-                        KeyPattern.ALL,
-                        Set.of(ChangeKind.DELETED),
+                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
                         bot.clock.now().minusSeconds(3600),
                         bot.clock.now());
         bot.awaitCopies();

@@ -186,6 +186,52 @@ final class RevertKeysTest extends ServedKeysFixture {
     }
 
     @Test
+    void with_a_log_the_history_serves_for_the_time_before_it_and_the_repair_is_marked() throws Exception {
+        startEtcd();
+        var before = put("/routes/", 3);
+        delete("/routes/");
+        startBotWithLog();
+
+        var answer = say("alice", "changes /routes/ only deleted");
+        assertThat(findCommands(answer)).containsExactly("revert keys /routes/ from " + before + " to " + (before + 1));
+        assertThat(answer).contains("My change log lacks the time before").doesNotContain("I cannot see");
+        var card = say("alice", findCommands(answer).getFirst() + " because of a typo");
+        approve(card);
+        etcd.ctl("put", "/routes/1", "wrong");
+        Await.until("the change log", () -> say("alice", "changes /routes/").contains("was overwritten"));
+        etcd.ctl("compact", Long.toString(before + 3));
+
+        answer = say("alice", "changes /routes/");
+        assertThat(findCommands(answer)).hasSize(2).first().asString().startsWith("revert keys /routes/1 ");
+        assertThat(answer)
+                .contains("by my own plan " + card.replaceFirst(".*?approve ([0-9a-f]{8}).*", "$1"))
+                .contains("The returning value had stood for", "I cannot see what changed before");
+        assertThat(say("alice", "changes /nothing/")).contains("I cannot see all that happened in the last day");
+    }
+
+    @Test
+    void a_deletion_in_a_gap_of_the_log_comes_back_with_the_last_logged_values() throws Exception {
+        startEtcd();
+        put("/routes/", 2);
+        startBotWithLog();
+        client.put("/routes/0", "after the snapshot");
+        compactAfterLog();
+        bot.close();
+        delete("/routes/");
+        client.compact(put("/other/", 2));
+        var second = Instant.now().getEpochSecond();
+        Await.until("another name for the snapshot", () -> Instant.now().getEpochSecond() > second);
+        startBotWithLog();
+        Await.until(
+                "the snapshot after the gap", () -> say("alice", "snapshots").contains("Also from"));
+
+        var answer = say("alice", "changes /routes/ only deleted");
+        assertThat(answer).contains("I compared my snapshots").doesNotContain("I cannot see what changed from");
+        runFirstCommand(answer);
+        assertThat(read("/routes/")).isEqualTo(Map.of("/routes/0", "after the snapshot", "/routes/1", SECRET + 1));
+    }
+
+    @Test
     void latest_names_the_command_for_newer_values_and_only_then() throws Exception {
         startEtcd();
         put("/shop/", 2);

@@ -114,7 +114,8 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
             return refusal;
         }
         var keys = new Cure.Command(
-                "I can write the missing keys back instead. That needs no restart, and overwrites nothing.",
+                "I can write the missing keys back instead. That needs no restart, and overwrites nothing."
+                        + " If clients have deleted or overwritten them, `changes` prints the `revert keys` command.",
                 BotCommand.restoreKeys(KeyPattern.ALL, lost.getFirst().command().object()));
         var cures = refusal.remedy().cures().stream()
                 .map(cure -> cure.withPrefix("Or restore the whole cluster yourself. "));

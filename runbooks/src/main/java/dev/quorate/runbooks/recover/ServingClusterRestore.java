@@ -29,6 +29,10 @@ import java.util.stream.Stream;
 /// What a restore has to consider if the cluster still has a quorum. The plan then causes the outage itself, and its
 /// undo must be able to end it.
 record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear health) {
+
+    private static final String ONLY_SOME_KEYS = " If only some keys are wrong, `changes PREFIX` prints the"
+            + " `revert keys` command that undoes it without an outage.";
+
     static Optional<ServingClusterRestore> of(ClusterWithoutQuorum cluster) {
         return cluster.seen().health() instanceof ClusterHealth.Clear health
                 ? Optional.of(new ServingClusterRestore(cluster, health))
@@ -106,7 +110,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                     Remark.Kind.REMINDER,
                     "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
         }
-        suggestMilderCure(snapshot, moment).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
+        suggestMilderCure(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
         cluster.usableHosts().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isMemberOnHost(voter, place)))
                 .forEach(place -> remarks.add(
@@ -124,24 +128,18 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     }
 
     /// Suggests a cure that needs no restore. For findings other than deleted keys, the engine does that.
-    private Optional<String> suggestMilderCure(Snapshot snapshot, Optional<RestoredMoment> moment) {
+    private Optional<String> suggestMilderCure(Snapshot snapshot) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {
             return Optional.of("`restore keys` brings deleted keys back without an outage, and loses no write. "
-                    + BotCommand.DIAGNOSE + " gives the whole command."
+                    + BotCommand.DIAGNOSE + " gives the whole command." + ONLY_SOME_KEYS
                     + (loss.get().isInHistory() ? " After this restore, etcd's history no longer has them." : ""));
         }
         var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()
                 || cluster.survey().listRestoresOfLostData().stream()
                         .anyMatch(reach -> reach.snapshot().equals(snapshot));
-        var revision = moment.isPresent() ? moment.get().revision() : Optional.of(snapshot.revision());
-        var reading = revision.isPresent() && snapshot.provenance().cluster().equals(Optional.of(health.id()))
-                ? " If only some keys are wrong, `etcdctl get KEY --rev=" + revision.get() + "` reads what "
-                        + (moment.isPresent() ? "they were then" : "the snapshot has")
-                        + ", unless etcd has compacted that revision."
-                : " If only some keys are wrong, writing them again needs no outage.";
-        return Optional.of("I see nothing wrong with the cluster." + reading).filter(_ -> !isNeeded);
+        return isNeeded ? Optional.empty() : Optional.of("I see nothing wrong with the cluster." + ONLY_SOME_KEYS);
     }
 
     private Stream<Member> membersLeftOut() {

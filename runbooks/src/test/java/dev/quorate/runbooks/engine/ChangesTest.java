@@ -3,7 +3,9 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.changelog.ChangeEntry;
+import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Position;
 import dev.quorate.core.cluster.ChangeLogState.Span;
@@ -33,7 +35,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -68,8 +69,7 @@ final class ChangesTest {
         }
 
         @Override
-        public ChangeSummary summarizeChanges(
-                ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds, Instant from, Instant to) {
+        public ChangeSummary summarizeChanges(ClusterName cluster, ChangeQuery query, Instant from, Instant to) {
             return summary;
         }
     }
@@ -82,7 +82,7 @@ final class ChangesTest {
         }
 
         @Override
-        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, KeyPattern wanted, Set<ChangeKind> kinds) {
+        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, ChangeQuery query, Interval part) {
             return new ChangeSummary.OfHistory(summary, 400, 1000);
         }
     }
@@ -109,7 +109,9 @@ final class ChangesTest {
                 names,
                 0,
                 undo,
-                false);
+                false,
+                Optional.of(new ChangeEntry.Age(Duration.ofHours(5), false)).filter(_ -> count == 1),
+                Optional.empty());
     }
 
     private static ChangeSummary.Entries entries(List<ChangeEntry> ranked, long count) {
@@ -121,8 +123,8 @@ final class ChangesTest {
     }
 
     private static String answer(String line, ChangeSummary summary) {
-        return new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary))
-                .readLog(Scene.AT)
+        return new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary), Map.of())
+                .read(Scene.AT)
                 .text();
     }
 
@@ -152,7 +154,7 @@ final class ChangesTest {
         "changes between 2026-11-22 02:00:00 UTC and 02:10,02:00:00 UTC to 02:10:00",
         "changes 03:00,is in the future",
         "changes 02:10 02:00,before the start",
-        "changes 2d,does not cover all of that time"
+        "changes 2d,I cannot see what changed before 2026-11-21 20:11:40 UTC"
     })
     void the_time_is_read_as_people_write_it(String line, String expected) {
         assertThat(answer(line, NOTHING)).contains(expected);
@@ -268,8 +270,9 @@ final class ChangesTest {
                         ChangeEntry.Undo.CHANGED),
                 entry(600, Map.of(ChangeKind.CREATED, 2L), at.minusSeconds(9000), "/app/tmp/", ChangeEntry.Undo.DONE));
         var question = toQuestion("changes /registry/pods/");
-        var inHistory = new ChangesReport(question, Scene.NAME, " on prod-eu", new History(summary)).readHistory();
-        var compacted = new ChangesReport(question, Scene.NAME, "", new History(NOTHING)).readHistory();
+        var inHistory =
+                new ChangesReport(question, Scene.NAME, " on prod-eu", new History(summary), Map.of()).read(Scene.AT);
+        var compacted = new ChangesReport(question, Scene.NAME, "", new History(NOTHING), Map.of()).read(Scene.AT);
 
         Golden.matches(
                 "changes",
@@ -302,7 +305,7 @@ final class ChangesTest {
                 entries(Collections.nCopies(10, deletion(3_000_000_000L, 9_999_999, Scene.AT, name)), 9_999_999),
                 false);
 
-        var report = new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary)).readLog(Scene.AT);
+        var report = new ChangesReport(toQuestion(line), Scene.NAME, "", new Log(summary), Map.of()).read(Scene.AT);
 
         assertThat(report.text()).hasSizeLessThan(2300).contains("revert keys ", "To see the other");
         assertThat(report.rows()).extracting(Report.Row::text).allMatch(text -> text.length() < 650);

@@ -26,7 +26,8 @@ public final class DeletedKeysDetector implements Detector {
             Severity.WARNING,
             "etcd is healthy, but all or most keys are gone.",
             "A client deleted them.",
-            "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot.");
+            "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot. `changes` prints a"
+                    + " `revert keys` command for each deletion.");
 
     @Override
     public List<Code> codes() {
@@ -101,8 +102,8 @@ public final class DeletedKeysDetector implements Detector {
         return new Cure.Command(
                 "Bring the keys back from " + source
                         + " No member stops, and no key is overwritten. `*` means all keys,"
-                        + " also any that were deleted on purpose since. To narrow it, name a prefix instead; `changes`"
-                        + " shows where keys were deleted." + limit,
+                        + " also any that were deleted on purpose since. To undo less, ask `changes`, which prints a"
+                        + " `revert keys` command for each deletion." + limit,
                 BotCommand.restoreKeys(KeyPattern.ALL, when));
     }
 
