@@ -2,6 +2,8 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keys.KubernetesObject;
 import dev.quorate.core.keys.RevertRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,8 @@ public record ChangeEntry(
         TERMINATING,
         /// The keys are created objects of Kubernetes.
         FOR_KUBECTL,
+        /// The keys are the state of pods, which Kubernetes keeps.
+        NEVER_OVERWRITTEN,
         /// Their deletion began before the changes that were read.
         TOO_OLD,
         /// The keys have a lease now, or are terminating.
@@ -63,6 +67,15 @@ public record ChangeEntry(
         public boolean hasCommand() {
             return compareTo(CHANGED) <= 0;
         }
+    }
+
+    /// Returns why no plan undoes such a change of this key, whatever happens later.
+    static Optional<Undo> findObstacle(ChangeKind kind, KeyValueFields stored) {
+        return KubernetesObject.of(stored).flatMap(object -> switch (kind) {
+            case CREATED -> Optional.of(Undo.FOR_KUBECTL);
+            case OVERWRITTEN -> object.isNeverOverwritten() ? Optional.of(Undo.NEVER_OVERWRITTEN) : Optional.empty();
+            case DELETED -> Optional.empty();
+        });
     }
 
     public long count() {

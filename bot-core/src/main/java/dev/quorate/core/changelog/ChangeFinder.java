@@ -176,9 +176,7 @@ final class ChangeFinder {
             state.noteOverwrite(input.at());
         }
         var kind = isCreated ? ChangeKind.CREATED : ChangeKind.OVERWRITTEN;
-        var obstacle = isCreated && value.isObject()
-                ? Optional.of(ChangeEntry.Undo.FOR_KUBECTL)
-                : Optional.<ChangeEntry.Undo>empty();
+        var obstacle = ChangeEntry.findObstacle(kind, fields);
         var change =
                 new ChangeGroup.Change(state, kind, before, state.value, previous, revision, obstacle, age, writer);
         collect(input, change, Optional.empty(), new KeyState.Termination(revision - 1, input.at(), true));

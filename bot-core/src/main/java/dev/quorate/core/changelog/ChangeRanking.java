@@ -3,9 +3,11 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.database.ChangeKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,9 @@ final class ChangeRanking {
     private static final int MAX_NEWEST = 8;
     private static final int MAX_LARGEST = 2;
 
+    /// A namespace that is deleted kind by kind takes some dozens of groups.
+    private static final int MAX_DELETIONS = 200;
+
     private static final Comparator<ChangeGroup> NEWEST_FIRST = Comparator.comparing(ChangeGroup::at)
             .thenComparingLong(ChangeGroup::last)
             .reversed();
@@ -28,6 +33,7 @@ final class ChangeRanking {
     private final Set<ChangeKind> kinds;
     private final Map<ChangeKind, List<ChangeGroup>> byKind = new EnumMap<>(ChangeKind.class);
     private Optional<ChangeGroup> newestBusy = Optional.empty();
+    private final Deque<ChangeGroup> deletions = new ArrayDeque<>();
     private long count;
 
     /// The changes that follow each other closely, whatever their topic, and the last such burst with several topics.
@@ -48,6 +54,12 @@ final class ChangeRanking {
             newestBusy = Stream.concat(newestBusy.stream(), Stream.of(group)).min(NEWEST_FIRST);
         } else {
             count++;
+            if (group.kinds().equals(Set.of(ChangeKind.DELETED))) {
+                deletions.addLast(group);
+            }
+            if (deletions.size() > MAX_DELETIONS) {
+                deletions.removeFirst();
+            }
             byKind.merge(Collections.min(group.kinds()), List.of(group), ChangeRanking::keepNewestAndLargest);
         }
     }
@@ -115,6 +127,10 @@ final class ChangeRanking {
                 .filter(group -> !group.end().isBefore(from) && !isBusy.test(group))
                 .map(group -> group.toEntry(false))
                 .filter(entry -> entry.undo().hasCommand());
-        return new ChangeSummary.Entries(entries, entries.size() + hidden, together);
+        return new ChangeSummary.Entries(
+                entries,
+                entries.size() + hidden,
+                together,
+                deletions.stream().map(group -> group.toEntry(false)).toList());
     }
 }

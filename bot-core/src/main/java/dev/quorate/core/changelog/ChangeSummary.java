@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// How many keys were written and deleted in a span of time, and the changes that `revert keys` can undo. It has no
 /// value.
@@ -22,7 +23,7 @@ import java.util.Set;
 public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries entries, boolean isComplete) {
 
     public static final ChangeSummary EMPTY =
-            new ChangeSummary(List.of(), List.of(), new Entries(List.of(), 0, Optional.empty()), true);
+            new ChangeSummary(List.of(), List.of(), new Entries(List.of(), 0, Optional.empty(), List.of()), true);
 
     public ChangeSummary {
         prefixes = List.copyOf(prefixes);
@@ -41,7 +42,9 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
 
     /// - `ranked`: the newest and the largest of `count` entries, the most important first
     /// - `burst`: the last changes of several entries that followed each other closely, as those of a script do
-    public record Entries(List<ChangeEntry> ranked, long count, Optional<ChangeEntry> burst) {
+    /// - `deletions`: the last deletions, which have no room among the ranked entries but may belong to one of them
+    public record Entries(
+            List<ChangeEntry> ranked, long count, Optional<ChangeEntry> burst, List<ChangeEntry> deletions) {
 
         public long countUnranked() {
             return count - ranked.size();
@@ -51,17 +54,19 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
         ///
         /// Restored one prefix at a time, the objects without their owners would be collected again.
         public Optional<ChangeEntry> joinLargestWithItsNamespace() {
-            var deletions = ranked.stream()
+            var open = Stream.concat(ranked.stream(), deletions.stream())
+                    .distinct()
                     .filter(one -> one.counts().keySet().equals(Set.of(ChangeKind.DELETED)))
                     .filter(one -> one.undo().hasCommand() && one.undo() != ChangeEntry.Undo.CHANGED)
                     .toList();
-            var largest = deletions.stream()
+            var largest = open.stream()
+                    .filter(ranked::contains)
                     .max(Comparator.comparingLong(ChangeEntry::count))
                     .orElse(null);
             if (largest == null || findNamespaceKey(largest).isEmpty()) {
                 return Optional.empty();
             }
-            var together = deletions.stream()
+            var together = open.stream()
                     .filter(one -> findNamespaceKey(one).equals(findNamespaceKey(largest))
                             && Duration.between(one.span().at(), largest.span().at())
                                             .abs()
@@ -73,7 +78,8 @@ public record ChangeSummary(List<Prefix> prefixes, List<Slice> slices, Entries e
                 return Optional.empty();
             }
 
-            var first = together.getLast();
+            var first = Collections.min(
+                    together, Comparator.comparingLong(one -> one.span().before()));
             var last = Collections.max(
                             together, Comparator.comparingLong(one -> one.span().last()))
                     .span();

@@ -149,9 +149,7 @@ public final class SnapshotComparer {
         if (before == after || !isWanted(kind) || stored.lease() != 0 || value.isTerminating()) {
             return;
         }
-        var obstacle = kind == ChangeKind.CREATED && value.isObject()
-                ? Optional.of(ChangeEntry.Undo.FOR_KUBECTL)
-                : Optional.<ChangeEntry.Undo>empty();
+        var obstacle = ChangeEntry.findObstacle(kind, stored);
         var key = stored.name();
         // The revisions only say that other changes lie among these.
         var change = new ChangeGroup.Change(
@@ -166,7 +164,8 @@ public final class SnapshotComparer {
     private boolean isWanted(ChangeKind kind) {
         return kinds.contains(kind)
                 && found.stream()
-                                .filter(one -> one.entry().counts().containsKey(kind))
+                                .filter(one -> one.entry().counts().containsKey(kind)
+                                        && one.entry().undo().hasCommand())
                                 .count()
                         < MAX_OF_EACH_KIND;
     }

@@ -108,16 +108,11 @@ public record KubernetesValue(ByteBuffer value) {
         return object().get(3, "type").text().equals("kubernetes.io/service-account-token");
     }
 
-    /// Whether this StatefulSet lacks some of the other one's pods, and deletes the claims of the pods that it removes.
-    public boolean deletesClaimsOf(KubernetesValue other) {
+    /// Whether this StatefulSet would remove the pod with this number, and delete its claims.
+    public boolean deletesClaimsOfPod(long ordinal) {
         var policy = spec().get(10, "persistentVolumeClaimRetentionPolicy").get(2, "whenScaled");
-        return policy.text().equals("Delete")
-                && (spec().number(1, "replicas") < other.spec().number(1, "replicas")
-                        || firstOrdinal() != other.firstOrdinal());
-    }
-
-    private long firstOrdinal() {
-        return spec().get(11, "ordinals").number(1, "start");
+        var first = spec().get(11, "ordinals").number(1, "start");
+        return policy.text().equals("Delete") && (ordinal < first || ordinal >= first + spec().number(1, "replicas"));
     }
 
     private KubernetesField metadata() {

@@ -21,7 +21,8 @@ record ChangeEntryText(ChangeEntry entry) {
     /// Returns what has happened, and why its undo may do less than people expect. The times of etcd's history are
     /// made up, so its entries tell no age.
     String describe(boolean hasTimes) {
-        return describeKeys() + entry.plan().map(" by my own plan "::concat).orElse("") + "."
+        return describeKeys() + "."
+                + entry.plan().map(id -> " My own plan " + id + " did that.").orElse("")
                 + (entry.isBusy() ? " That happens often; `changes KEY` lists more." : "")
                 + switch (entry.undo()) {
                     case READY -> "";
@@ -33,6 +34,7 @@ record ChangeEntryText(ChangeEntry entry) {
                         " It is still terminating. Ask again when it is gone; revision "
                                 + entry.span().before() + " has it whole.";
                     case FOR_KUBECTL -> " If such an object is unwanted, delete it with kubectl.";
+                    case NEVER_OVERWRITTEN -> " I leave that state to Kubernetes.";
                     case TOO_OLD -> " The deletion began before the changes that I have read.";
                     case BLOCKED -> " I leave keys alone that have a lease now, or are terminating.";
                     case EXISTS_AGAIN ->

@@ -87,19 +87,18 @@ public record ChangesReport(
         }
         var end = to.isAfter(now) ? now : to;
         var query = new ChangeQuery(wanted(), question.kinds(), plansByRevision);
-        var gaps = List.of(Interval.ALWAYS);
+        var readable = ChangeLogState.OFF;
         var logged = ChangeSummary.EMPTY;
         var problem = "";
         try {
             logged = hasLog() ? snapshots.summarizeChanges(cluster, query, from, end) : logged;
             problem = logged.isComplete() ? "" : "A file of my change log is damaged, so some changes are missing. ";
-            gaps = Interval.listGaps(log());
+            readable = log();
         } catch (IOException e) {
             problem = "I could not read my change log: " + e.getMessage() + ". ";
         }
 
-        var unlogged = new UnloggedChanges(
-                gaps.stream().filter(gap -> gap.overlaps(from, end)).toList(), from);
+        var unlogged = new UnloggedChanges(readable, from, end);
         unlogged.readHistory(snapshots, cluster, query);
         // Without a log, nobody can tell when a mistake happened, so the search goes on until it finds something.
         var looksFurther = !hasLog()

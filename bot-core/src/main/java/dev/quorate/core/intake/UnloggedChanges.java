@@ -7,6 +7,7 @@ import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.IoErrorText;
@@ -27,14 +28,23 @@ final class UnloggedChanges {
     /// The newest comes first.
     private final List<Interval> gaps;
 
+    /// The revisions after which the cluster has lost its history. The same numbers name other changes now.
+    private final List<Long> breaks;
+
     private final Instant from;
     private final List<String> sentences = new ArrayList<>();
     private Optional<ChangeSummary.OfHistory> history = Optional.empty();
     private SnapshotComparer.Result compared = SnapshotComparer.Result.NONE;
 
-    /// `gaps` are those that overlap the time which is asked for. That begins at `from`.
-    UnloggedChanges(List<Interval> gaps, Instant from) {
-        this.gaps = gaps;
+    /// `log` has no spans if it cannot be read.
+    UnloggedChanges(ChangeLogState log, Instant from, Instant to) {
+        gaps = Interval.listGaps(log).stream()
+                .filter(gap -> gap.overlaps(from, to))
+                .toList();
+        breaks = log.interruptions().stream()
+                .filter(one -> one.cause() == ChangeLogState.Cause.BREAK)
+                .map(one -> one.before().revision())
+                .toList();
         this.from = from;
     }
 
@@ -79,6 +89,8 @@ final class UnloggedChanges {
 
     private boolean isInHistory(Interval part) {
         return history.isPresent()
+                && !breaks.contains(part.afterRevision())
+                && part.afterRevision() <= part.lastRevision()
                 && history.get().after() <= part.afterRevision()
                 && part.afterRevision() <= history.get().last();
     }
@@ -106,7 +118,7 @@ final class UnloggedChanges {
     List<SnapshotComparer.Found> listSnapshotEntries() {
         var exact = listHistoryEntries();
         return compared.found().stream()
-                .filter(found -> found.entry().undo().hasCommand())
+                .filter(found -> found.entry().undo() != ChangeEntry.Undo.DONE)
                 .filter(found -> exact.stream()
                         .noneMatch(entry ->
                                 entry.span().before() < found.interval().lastRevision()

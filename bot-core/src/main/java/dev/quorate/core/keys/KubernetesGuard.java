@@ -1,7 +1,9 @@
 package dev.quorate.core.keys;
 
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,13 +27,11 @@ import java.util.stream.Stream;
 /// 3. An earlier value must keep the object's owners, and the bond between a claim and its volume.
 /// 4. An absent object comes back only after its owner.
 /// 5. A volume that Kubernetes may reclaim is written only after its claim.
+/// 6. No StatefulSet is written that would delete the claims of a live pod.
 ///
 /// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
 /// because an earlier release may have made the plan.
 final class KubernetesGuard {
-
-    /// Their values are the state of running pods. An earlier state evicts, detaches or repeats them.
-    private static final Set<String> NEVER_OVERWRITTEN = Set.of("pods", "minions", "jobs", "volumeattachments");
 
     /// An owner that has stayed alive has replaced these, and would delete the surplus: maybe the live ones.
     private static final Set<String> MADE_BY_OWNER =
@@ -45,12 +45,16 @@ final class KubernetesGuard {
         DELETION("These stay, because Kubernetes would delete their pods and volumes with them"),
         RECREATED(
                 "These were created again, and stay as they are, because Kubernetes would delete what belongs to them"),
-        HIDDEN_OWNER("These were created again, and stay as they are unless you ask for each by its key. They are"
-                + " encrypted, and Kubernetes would delete an earlier one that a deleted custom resource owned"),
+        HIDDEN_OWNER("These were created again, and stay as they are, because they are encrypted, and may have had an"
+                + " owner that is gone. If one has no owner, delete it with kubectl, and ask again"),
+        DELETES_CLAIMS("These are left out, because they could scale down, and delete the claims of live pods"),
         HARMFUL_VALUE("These keep their values, because earlier ones could cost them their owners, pods or volumes"),
         OWNER_GONE("These are left out, because their owner is gone, and Kubernetes would delete them again"),
         OWNER_ALIVE("These are left out, because their owner is alive, and makes its own"),
         CLAIM_GONE("These are left out until their claims are back, because Kubernetes would erase their disks"),
+        CLAIM_REPLACED(
+                "These are left out, because Kubernetes would erase their disks. Their claims were created again,"
+                        + " and deleting those would erase the new disks"),
         HIDDEN_CLAIM("These are left out, because they are encrypted, and Kubernetes may erase their disks");
 
         private final String words;
@@ -84,8 +88,6 @@ final class KubernetesGuard {
     /// The claims that a dry run would have written, by their keys.
     private final Map<String, KeyValueFields> plannedClaims = new HashMap<>();
 
-    private boolean isOneObject;
-
     KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun) {
         this.etcd = etcd;
         this.changes = changes;
@@ -94,7 +96,6 @@ final class KubernetesGuard {
 
     /// Passes the safe ones of these objects to the writer. Returns a sentence for each reason to leave out others.
     List<String> writeSafe(List<Integer> numbers, Writer writer) throws IOException {
-        isOneObject = numbers.size() == 1;
         var queue = prepare(numbers);
 
         while (!queue.isEmpty()) {
@@ -192,6 +193,9 @@ final class KubernetesGuard {
         } else {
             hazard = checkReplacement(written, present);
         }
+        if (hazard.isEmpty() && written.is("statefulsets") && deletesLiveClaims(written)) {
+            return Optional.of(Hazard.DELETES_CLAIMS);
+        }
         return hazard.isEmpty() && written.is(KubernetesObject.VOLUMES) ? checkVolume(written) : hazard;
     }
 
@@ -205,31 +209,43 @@ final class KubernetesGuard {
         return object.isAnyOf(MADE_BY_OWNER) ? Optional.of(Hazard.OWNER_ALIVE) : Optional.empty();
     }
 
-    /// An encrypted object hides its owner. Operators own most Secrets that have one, so a custom resource that was
-    /// created again in between counts as that owner, unless somebody has asked for just this object.
     private Optional<Hazard> checkReplacement(KubernetesObject written, KubernetesObject present) {
         if (!written.isReplaceable() || !haveSameOwners(written, present) || alive.hasObjectOwnedBy(present)) {
             return Optional.of(Hazard.RECREATED);
         }
-        return written.value().isEncrypted() && !isOneObject && alive.hasCustomResourceBetween(written, present)
+        return written.value().isEncrypted() && alive.mayHaveReplacedOwner(written, present)
                 ? Optional.of(Hazard.HIDDEN_OWNER)
                 : Optional.empty();
     }
 
     private static boolean isHarmfulValue(KubernetesObject written, KubernetesObject present) {
-        if (written.isAnyOf(NEVER_OVERWRITTEN) || !haveSameOwners(written, present)) {
+        if (written.isNeverOverwritten() || !haveSameOwners(written, present)) {
             return true;
         }
         var earlier = written.value();
         var now = present.value();
-        var isHidden = earlier.isEncrypted() || now.isEncrypted();
         if (written.is(KubernetesObject.CLAIMS)) {
-            return isHidden || !earlier.findClaimedVolume().equals(now.findClaimedVolume());
+            return earlier.isEncrypted()
+                    || now.isEncrypted()
+                    || !earlier.findClaimedVolume().equals(now.findClaimedVolume());
         }
-        if (written.is(KubernetesObject.VOLUMES)) {
-            return isHidden || !earlier.findClaim().equals(now.findClaim());
-        }
-        return written.is("statefulsets") && (isHidden || earlier.deletesClaimsOf(now));
+        return written.is(KubernetesObject.VOLUMES)
+                && (!earlier.findClaim().equals(now.findClaim()) || (now.isRetained() && !earlier.isRetained()));
+    }
+
+    /// A StatefulSet adopts the pods that have its name and a number, also if it has just come back.
+    private boolean deletesLiveClaims(KubernetesObject set) throws IOException {
+        var prefix = set.keyOf("pods", set.namespace() + "/" + set.name() + "-");
+        var endings = new ArrayList<String>();
+        etcd.scan(
+                KeyRange.of(new KeyPattern(prefix, true)),
+                KeyValueReader.NOW,
+                false,
+                pod -> endings.add(pod.name().substring(prefix.length())));
+        var value = set.value();
+        return endings.stream()
+                .filter(ending -> ending.matches("\\d{1,9}"))
+                .anyMatch(ordinal -> value.isEncrypted() || value.deletesClaimsOfPod(Long.parseLong(ordinal)));
     }
 
     private static boolean haveSameOwners(KubernetesObject one, KubernetesObject other) {
@@ -247,9 +263,11 @@ final class KubernetesGuard {
             return Optional.empty();
         }
         var claim = read(volume.keyOf(KubernetesObject.CLAIMS, wanted.namespace() + "/" + wanted.name()));
+        if (claim.isPresent() && !claim.get().uid().equals(wanted.uid())) {
+            return Optional.of(Hazard.CLAIM_REPLACED);
+        }
         var namespace = read(volume.keyOf("namespaces", wanted.namespace()));
         var isHeld = claim.isPresent()
-                && claim.get().uid().equals(wanted.uid())
                 && claim.get().findClaimedVolume().orElse(volume.name()).equals(volume.name())
                 && Stream.concat(claim.stream(), namespace.stream()).noneMatch(KubernetesValue::isTerminating);
         return isHeld ? Optional.empty() : Optional.of(Hazard.CLAIM_GONE);

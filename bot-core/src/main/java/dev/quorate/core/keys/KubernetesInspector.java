@@ -28,15 +28,8 @@ final class KubernetesInspector {
     /// So many live objects are searched for one encryption key.
     private static final int MAX_OBJECTS_READ = 5000;
 
-    private static final Set<String> WORKLOADS = Set.of(
-            "deployments",
-            "statefulsets",
-            "daemonsets",
-            "replicasets",
-            "controllers",
-            "jobs",
-            "cronjobs",
-            "horizontalpodautoscalers");
+    private static final Set<String> WORKLOADS =
+            Set.of("deployments", "statefulsets", "daemonsets", "replicasets", "controllers", "jobs", "cronjobs");
 
     /// The objects of one kind that one key has encrypted.
     private record Encryption(String folder, String header) {}
@@ -62,6 +55,7 @@ final class KubernetesInspector {
     private final KindCounts replaced = new KindCounts();
     private final KindCounts startingPods = new KindCounts();
     private final KindCounts changingPods = new KindCounts();
+    private final KindCounts losingParts = new KindCounts();
     private final KindCounts customResources = new KindCounts();
     private boolean replacesEncrypted;
     private long objects;
@@ -109,6 +103,8 @@ final class KubernetesInspector {
 
     private void noteReaction(KeyFile.Change change, KubernetesObject object) {
         var present = change.findReplacedObject();
+        var hasOtherSpec =
+                present.isPresent() && !object.value().hasSpecOf(present.get().value());
         if (change.replacesOtherObject()) {
             replaced.add(object.kind());
             replacesEncrypted |= object.value().isEncrypted();
@@ -116,9 +112,10 @@ final class KubernetesInspector {
             customResources.add(object.kind());
         } else if (object.isAnyOf(WORKLOADS) && present.isEmpty()) {
             startingPods.add(object.kind());
-        } else if (object.isAnyOf(WORKLOADS)
-                && !object.value().hasSpecOf(present.get().value())) {
+        } else if (object.is("horizontalpodautoscalers") || (object.isAnyOf(WORKLOADS) && hasOtherSpec)) {
             changingPods.add(object.kind());
+        } else if (object.isAnyOf(Set.of(KubernetesObject.SERVICES, "customresourcedefinitions")) && hasOtherSpec) {
+            losingParts.add(object.kind());
         }
     }
 
@@ -131,7 +128,12 @@ final class KubernetesInspector {
                                 .map(kinds -> kinds + " Applications then read the earlier contents, such as an old"
                                         + " password." + hiddenOwner),
                         changingPods.describe("These get an earlier spec, so Kubernetes replaces or removes pods"),
-                        startingPods.describe("These start pods again, which repeat any unfinished work"),
+                        losingParts.describe("These get an earlier spec, which may drop a load balancer, or fields and"
+                                + " versions of live objects"),
+                        startingPods
+                                .describe("These start pods again, which repeat any unfinished work")
+                                .map(kinds -> kinds + " If the pods keep vanishing, restart kube-controller-manager,"
+                                        + " which remembers deleted owners."),
                         customResources.describe(
                                 "An operator acts on these, and may change or delete what it manages for them"))
                 .flatMap(Optional::stream)

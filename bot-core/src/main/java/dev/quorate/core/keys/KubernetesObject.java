@@ -20,6 +20,9 @@ public record KubernetesObject(KeyValueFields stored) {
     private static final Set<String> REPLACEABLE =
             Set.of("secrets", "configmaps", "roles", "rolebindings", "networkpolicies");
 
+    /// Their values are the state of running pods. An earlier state evicts, detaches or repeats them.
+    private static final Set<String> NEVER_OVERWRITTEN = Set.of("pods", "minions", "jobs", "volumeattachments");
+
     public static Optional<KubernetesObject> of(KeyValueFields stored) {
         return new KubernetesValue(stored.value()).isObject()
                 ? Optional.of(new KubernetesObject(stored))
@@ -99,6 +102,10 @@ public record KubernetesObject(KeyValueFields stored) {
     /// CA up to date.
     public boolean isReplaceable() {
         return isAnyOf(REPLACEABLE) && !value().isAccountToken() && !name().equals("kube-root-ca.crt");
+    }
+
+    public boolean isNeverOverwritten() {
+        return isAnyOf(NEVER_OVERWRITTEN);
     }
 
     static String lastSegment(String key) {

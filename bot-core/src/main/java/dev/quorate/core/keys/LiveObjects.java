@@ -33,8 +33,10 @@ final class LiveObjects {
     /// The owners that these objects name, by their paths.
     private final Map<String, Set<KubernetesValue.Owner>> owners = new HashMap<>();
 
-    /// By namespace, the revisions at which its custom resources were created.
+    /// By namespace, the revisions at which its custom resources and its ServiceAccounts were created.
     private final Map<String, NavigableSet<Long>> customResources = new HashMap<>();
+
+    private final Map<String, NavigableSet<Long>> accounts = new HashMap<>();
 
     /// Adds the objects under the prefix that have one of these names, or lie in one of these namespaces. An owner's
     /// key does not follow from its kind, so this lists the names of all keys.
@@ -55,8 +57,8 @@ final class LiveObjects {
             owners.computeIfAbsent(object.namespace() + "/" + owner.name(), _ -> new HashSet<>())
                     .add(owner);
         }
-        if (object.isCustom()) {
-            customResources
+        if (object.isCustom() || object.is("serviceaccounts")) {
+            (object.isCustom() ? customResources : accounts)
                     .computeIfAbsent(object.namespace(), _ -> new TreeSet<>())
                     .add(object.stored().createRevision());
         }
@@ -88,11 +90,13 @@ final class LiveObjects {
         return owners.getOrDefault(pathOf(object), Set.of()).stream().anyMatch(identify(object)::is);
     }
 
-    /// Whether a custom resource of their namespace was created after the first object, and before the second.
-    boolean hasCustomResourceBetween(KubernetesObject first, KubernetesObject second) {
-        var next = customResources
-                .getOrDefault(second.namespace(), new TreeSet<>())
-                .higher(first.stored().createRevision());
-        return next != null && next < second.stored().createRevision();
+    /// An encrypted object hides its owner. Operators own most Secrets that have one, so a custom resource that was
+    /// created between the two objects may have replaced that owner. So may a ServiceAccount, for a token.
+    boolean mayHaveReplacedOwner(KubernetesObject earlier, KubernetesObject present) {
+        return Stream.of(customResources, present.name().contains("token") ? accounts : customResources)
+                .flatMap(created -> Stream.ofNullable(created.get(present.namespace())))
+                .flatMap(created ->
+                        Stream.ofNullable(created.higher(earlier.stored().createRevision())))
+                .anyMatch(next -> next < present.stored().createRevision());
     }
 }

@@ -343,6 +343,29 @@ final class ChangeFinderTest {
     }
 
     @Test
+    void a_namespace_that_is_deleted_kind_by_kind_is_offered_from_its_first_key_on() throws IOException {
+        var namespace = "/registry/namespaces/shop";
+        var keys = Stream.concat(
+                        Stream.of(namespace),
+                        Stream.of(numbered("/registry/kind", 20)).map(kind -> kind + "/shop/a"))
+                .toArray(String[]::new);
+        prepare(keys);
+        List.of(keys).forEach(this::delete);
+
+        assertThat(summarize(namespace).entries().joinLargestWithItsNamespace())
+                .map(ChangeFinderTest::describeUndo)
+                .contains(namespace + " from 1000 to 1021 only deleted");
+    }
+
+    @Test
+    void the_state_of_a_pod_has_no_command() throws IOException {
+        prepare("/registry/pods/shop/web");
+        put("/registry/pods/shop/web", LIVE.replace("x", "running"), 0);
+
+        assertThat(listUndos("/registry/")).containsExactly("NEVER_OVERWRITTEN");
+    }
+
+    @Test
     void heartbeats_push_out_no_overwrite_and_come_last() throws IOException {
         prepare("/pg/main/config", "/pg/main/status");
         put("/pg/main/config", "wrong", 0);

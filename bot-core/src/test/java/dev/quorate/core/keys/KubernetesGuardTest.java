@@ -177,18 +177,21 @@ final class KubernetesGuardTest {
     }
 
     @Test
-    void an_encrypted_secret_that_an_operator_may_own_is_replaced_only_alone() throws IOException {
+    void an_encrypted_secret_that_an_operator_may_own_is_not_replaced() throws IOException {
         for (var installation : List.of("old", "new")) {
             deleteAll();
             etcd.put("/registry/" + SECRET, ENCRYPTED + installation);
+            put("serviceaccounts/shop/ci", "ServiceAccount", installation);
+            etcd.put("/registry/secrets/shop/ci-token", ENCRYPTED + installation);
+            etcd.put("/registry/secrets/shop/ci", ENCRYPTED + installation);
             put(WIDGET, "Widget", installation);
             etcd.put("/registry/secrets/shop/cart", ENCRYPTED + installation);
         }
 
         var plan = planRevert("secrets/");
-        assertThat(leftOut(plan)).contains("by its key", "secrets (1)");
-        assertThat(run(plan)).containsExactly(SECRET);
-        assertThat(run(planRevert("secrets/shop/cart"))).containsExactly("secrets/shop/cart");
+        assertThat(leftOut(plan)).contains("may have had an owner", "secrets (2)");
+        assertThat(run(plan)).containsExactly(SECRET, "secrets/shop/ci");
+        assertThat(run(planRevert("secrets/shop/cart"))).isEmpty();
     }
 
     @Test
@@ -274,7 +277,8 @@ final class KubernetesGuardTest {
                 "statefulsets/shop/a | 'replicas':1 | 'replicas':3 | 1",
                 "statefulsets/shop/a | 'replicas':3,DELETES | 'replicas':1 | 1",
                 "statefulsets/shop/a | 'replicas':1,DELETES | 'replicas':3 | 0",
-                "statefulsets/shop/a | 'replicas':3,DELETES | 'replicas':3,'ordinals':{'start':2} | 0",
+                "statefulsets/shop/a | 'replicas':3,DELETES,'ordinals':{'start':2} | 'replicas':3 | 0",
+                "persistentvolumes/a | 'claimRef':{} | 'claimRef':{},RETAINS | 0",
                 "pods/shop/a | 'nodeName':'' | 'nodeName':'one' | 0",
                 "persistentvolumeclaims/shop/a | 'volumeName':'' | 'volumeName':'disk' | 0",
                 "persistentvolumes/a | 'claimRef':{} | 'claimRef':{'uid':'c'} | 0",
@@ -283,6 +287,7 @@ final class KubernetesGuardTest {
             })
     void the_same_object_gets_an_earlier_spec_unless_that_costs_a_volume_or_a_pods_state(
             String key, String earlier, String later, int written) throws IOException {
+        List.of("1", "canary-7").forEach(ending -> put("pods/shop/a-" + ending, "Pod", ending));
         for (var spec : List.of(earlier, later)) {
             before = etcd.readRevision();
             var fields = spec.replace("DELETES", "'persistentVolumeClaimRetentionPolicy':{'whenScaled':'Delete'}")
@@ -291,6 +296,18 @@ final class KubernetesGuardTest {
         }
 
         assertThat(run(planRevert(key))).hasSize(written);
+    }
+
+    @Test
+    void a_statefulset_does_not_come_back_to_scale_down_the_pods_that_it_has_left() throws IOException {
+        var spec = ",'spec':{'replicas':1,'persistentVolumeClaimRetentionPolicy':{'whenScaled':'Delete'}}";
+        put("statefulsets/shop/db", "StatefulSet", "s", "", spec);
+        deleteAll();
+        put("pods/shop/db-0", "Pod", "0");
+        assertThat(planRestore("").copy().keys()).isOne();
+
+        put("pods/shop/db-1", "Pod", "1");
+        assertThat(leftOut(planRestore(""))).contains("claims of live pods: StatefulSet (1)");
     }
 
     @Test

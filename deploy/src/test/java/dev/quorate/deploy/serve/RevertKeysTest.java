@@ -204,7 +204,7 @@ final class RevertKeysTest extends ServedKeysFixture {
         answer = say("alice", "changes /routes/");
         assertThat(findCommands(answer)).hasSize(2).first().asString().startsWith("revert keys /routes/1 ");
         assertThat(answer)
-                .contains("by my own plan " + card.replaceFirst(".*?approve ([0-9a-f]{8}).*", "$1"))
+                .contains("My own plan " + card.replaceFirst(".*?approve ([0-9a-f]{8}).*", "$1"))
                 .contains("The returning value had stood for", "I cannot see what changed before");
         assertThat(say("alice", "changes /nothing/")).contains("I cannot see all that happened in the last day");
     }

@@ -68,9 +68,12 @@ final class KeyPlanner {
                 .or(() -> refusals.refuseIf(
                         isStillTerminating,
                         RefusalCode.DATA_AT_RISK,
-                        keys.pattern() + " is still terminating, so Kubernetes would delete its objects again.",
-                        Remedy.beforeAskingAgain("Wait until it is gone. `kubectl describe` shows what it"
-                                + " waits for. " + keepCopy(keys))))
+                        keys.pattern()
+                                + " is still terminating, or was already gone at that moment. Its objects cannot come"
+                                + " back without it.",
+                        Remedy.beforeAskingAgain(
+                                "If it is gone, name an earlier moment. Otherwise wait; `kubectl describe` shows what"
+                                        + " it waits for. " + keepCopy(keys))))
                 .or(() -> refusals.refuseIf(
                         !now.health().alarms().isEmpty(),
                         RefusalCode.ALARM_RAISED,

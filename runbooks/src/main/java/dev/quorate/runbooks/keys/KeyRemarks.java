@@ -203,7 +203,11 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
                         left.tooLarge(),
                         "is left out, because it is too large for etcd's `max-request-bytes`",
                         "are left out, because they are too large for etcd's `max-request-bytes`")
-                + left.unsafeObjects().stream().map(" "::concat).collect(Collectors.joining());
+                + left.unsafeObjects().stream().map(" "::concat).collect(Collectors.joining())
+                + (keys.isOnlyInHistory() && !left.unsafeObjects().isEmpty()
+                        ? " To keep their earlier values beyond the next compaction, ask " + BotCommand.SAVE_SNAPSHOT
+                                + "."
+                        : "");
     }
 
     private String describeUnreverted(DeletedKeys.Reverted reverted) {

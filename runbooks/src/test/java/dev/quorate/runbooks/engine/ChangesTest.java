@@ -115,7 +115,7 @@ final class ChangesTest {
     }
 
     private static ChangeSummary.Entries entries(List<ChangeEntry> ranked, long count) {
-        return new ChangeSummary.Entries(ranked, count, Optional.empty());
+        return new ChangeSummary.Entries(ranked, count, Optional.empty(), List.of());
     }
 
     private static ParsedCommand hear(String line) {
