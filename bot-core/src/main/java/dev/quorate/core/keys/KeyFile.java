@@ -62,6 +62,15 @@ final class KeyFile implements Closeable {
                     .isPresent();
         }
 
+        /// Returns the replaced value for the undo of a finished run. An overwrite keeps the key's revision of
+        /// creation, so by that revision an encrypted object would pass for the one that has replaced it.
+        Optional<KeyValueFields> replacedForUndo() {
+            return replacesOtherObject()
+                    ? replaced.map(stored -> new KeyValueFields(
+                            stored.key(), written.orElseThrow().createRevision(), 0, 0, stored.value(), 0))
+                    : replaced;
+        }
+
         Change reversed() {
             return new Change(written, replaced);
         }

@@ -93,7 +93,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
                     new PastKeys(0, Optional.empty(), "my copy of what that run has replaced", List.of(), source);
             return stage(
                     request,
-                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replaced)),
+                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replacedForUndo)),
                     state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::written)));
         }
     }

@@ -3,7 +3,13 @@ package dev.quorate.core.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.testing.KubernetesValues;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,8 +30,31 @@ final class KubernetesValueTest {
         assertThat(of(KubernetesValues.protobuf("shop", false)).isTerminating()).isFalse();
     }
 
+    /// The file has a StatefulSet, a volume and its claim in Base64, as kube-apiserver 1.34.3 has stored them.
     @Test
-    void so_is_a_custom_resource_whatever_its_annotations_hold() {
+    void the_fields_are_those_of_a_real_api_server() throws IOException {
+        var values = Files.readAllLines(Path.of("src/test/resources/kubernetes-1.34-values.txt")).stream()
+                .map(line ->
+                        new KubernetesValue(ByteBuffer.wrap(Base64.getDecoder().decode(line))))
+                .toList();
+        var set = values.get(0);
+        var volume = values.get(1);
+        var claim = values.get(2);
+
+        assertThat(values)
+                .extracting(KubernetesValue::kind)
+                .containsExactly("StatefulSet", "PersistentVolume", "PersistentVolumeClaim");
+        assertThat(set.listOwners())
+                .containsExactly(
+                        new KubernetesValue.Owner("Namespace", "shop", "9cf1084e-58e1-4b3a-8c14-5e23e58a09cb"));
+        assertThat(LongStream.range(0, 4).filter(set::deletesClaimsOfPod)).containsExactly(0L, 3L);
+        assertThat(volume.findClaim()).contains(new KubernetesValue.Claim(claim.namespace(), "data", claim.uid()));
+        assertThat(volume.isRetained()).isFalse();
+        assertThat(claim.findClaimedVolume()).contains("second");
+    }
+
+    @Test
+    void a_custom_resource_is_terminating_whatever_its_annotations_hold() {
         var metadata = "'metadata':{'annotations':{'a':'}}\\'{'},'deletionTimestamp':'2027-01-02T03:02:00Z'}";
 
         assertThat(customResource(metadata).isTerminating()).isTrue();

@@ -345,6 +345,21 @@ final class KubernetesGuardTest {
     }
 
     @Test
+    void an_undo_knows_that_an_encrypted_secret_was_replaced_and_spares_what_that_owns_now() throws IOException {
+        for (var installation : List.of("old", "new")) {
+            deleteAll();
+            etcd.put("/registry/" + SECRET, ENCRYPTED + installation);
+        }
+        var run = toAction(planRevert("").copy());
+        run(run);
+        var request = request("", Optional.empty(), false);
+        assertThat(stager().stageUndo(request, run).keys().warnings()).anyMatch(one -> one.contains("replaced by"));
+
+        put("pods/shop/child", "Pod", "p", ownedBy("Secret", "login", "old"), "");
+        assertThat(run(stager().stageUndo(request, run).keys())).isEmpty();
+    }
+
+    @Test
     void an_undo_knows_a_restored_object_by_its_uid() throws IOException {
         put("deployments/shop/web", "Deployment", "d");
         deleteAll();
