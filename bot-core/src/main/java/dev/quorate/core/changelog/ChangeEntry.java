@@ -3,6 +3,7 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keys.KeySelection;
 import dev.quorate.core.keys.KubernetesObject;
 import dev.quorate.core.keys.RevertRequest;
 import java.time.Duration;
@@ -76,6 +77,13 @@ public record ChangeEntry(
             case OVERWRITTEN -> object.isNeverOverwritten() ? Optional.of(Undo.NEVER_OVERWRITTEN) : Optional.empty();
             case DELETED -> Optional.empty();
         });
+    }
+
+    /// Whether its undo brings back the objects of a Kubernetes namespace or CRD.
+    public boolean bringsBackContainer() {
+        return undo.hasCommand()
+                && counts.containsKey(ChangeKind.DELETED)
+                && KeySelection.ofUsualContainer(keys).isPresent();
     }
 
     public long count() {

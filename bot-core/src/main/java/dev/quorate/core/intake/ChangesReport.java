@@ -62,10 +62,12 @@ public record ChangesReport(
     /// An entry of any source, with its rows. `at` only gives the order, because not every source has times.
     private record Listed(ChangeEntry entry, Instant at, String when, List<Row> rows) {}
 
-    /// A person takes the first command. That must not undo a heartbeat, or a repair that the bot has just made.
+    /// A person takes the first command. That must not undo a heartbeat, or a repair that the bot has just made. A
+    /// deleted namespace or CRD comes first, because controllers write much when it is installed again.
     private static final Comparator<Listed> ORDER = Comparator.comparing(
                     (Listed one) -> one.entry().isBusy())
             .thenComparing(one -> one.entry().plan().isPresent())
+            .thenComparing(one -> !one.entry().bringsBackContainer())
             .thenComparing(Listed::at, Comparator.reverseOrder())
             .thenComparing(Listed::entry, ChangeEntry.NEWEST_FIRST);
 

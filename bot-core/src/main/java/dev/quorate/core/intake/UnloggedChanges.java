@@ -152,7 +152,8 @@ final class UnloggedChanges {
     /// quorum does it lack the end.
     private Stream<String> listUnread(Interval gap) {
         var pairs = compared.intervals().stream().filter(gap::overlaps).toList();
-        var oldestRevision = history.map(ChangeSummary.OfHistory::after).filter(after -> after < gap.lastRevision());
+        var oldestRevision = history.map(ChangeSummary.OfHistory::after)
+                .filter(after -> after < gap.lastRevision() && !breaks.contains(gap.afterRevision()));
         if (pairs.isEmpty()) {
             return Stream.of(oldestRevision
                     .map(revision ->

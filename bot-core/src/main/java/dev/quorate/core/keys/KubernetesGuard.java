@@ -42,20 +42,23 @@ final class KubernetesGuard {
             Set.of("namespaces", "customresourcedefinitions", KubernetesObject.CLAIMS, KubernetesObject.VOLUMES);
 
     private enum Hazard {
-        DELETION("These stay, because Kubernetes would delete their pods and volumes with them"),
-        RECREATED(
-                "These were created again, and stay as they are, because Kubernetes would delete what belongs to them"),
-        HIDDEN_OWNER("These were created again, and stay as they are, because they are encrypted, and may have had an"
-                + " owner that is gone. If one has no owner, delete it with kubectl, and ask again"),
-        DELETES_CLAIMS("These are left out, because they could scale down, and delete the claims of live pods"),
-        HARMFUL_VALUE("These keep their values, because earlier ones could cost them their owners, pods or volumes"),
-        OWNER_GONE("These are left out, because their owner is gone, and Kubernetes would delete them again"),
-        OWNER_ALIVE("These are left out, because their owner is alive, and makes its own"),
-        CLAIM_GONE("These are left out until their claims are back, because Kubernetes would erase their disks"),
+        DELETION("The following stay, because Kubernetes would delete their pods and volumes with them"),
+        RECREATED("The following were created again, and stay as they are, because Kubernetes would delete what belongs"
+                + " to them"),
+        HIDDEN_OWNER(
+                "The following were created again, and stay as they are, because they are encrypted, and may have had"
+                        + " an owner that is gone. If one has no owner, delete it with kubectl, and ask again"),
+        DELETES_CLAIMS("The following are left out, because they could scale down, and delete the claims of live pods"),
+        HARMFUL_VALUE(
+                "The following keep their values, because earlier ones could cost them their owners, pods or volumes"),
+        OWNER_GONE("The following are left out, because their owner is gone, and Kubernetes would delete them again"),
+        OWNER_ALIVE("The following are left out, because their owner is alive, and makes its own"),
+        CLAIM_GONE(
+                "The following are left out until their claims are back, because Kubernetes would erase their disks"),
         CLAIM_REPLACED(
-                "These are left out, because Kubernetes would erase their disks. Their claims were created again,"
-                        + " and deleting those would erase the new disks"),
-        HIDDEN_CLAIM("These are left out, because they are encrypted, and Kubernetes may erase their disks");
+                "The following are left out, because Kubernetes would erase their disks. Their claims were created"
+                        + " again, and deleting those would erase the new disks"),
+        HIDDEN_CLAIM("The following are left out, because they are encrypted, and Kubernetes may erase their disks");
 
         private final String words;
 

@@ -124,18 +124,20 @@ final class KubernetesInspector {
         var hiddenOwner =
                 replacesEncrypted ? " Kubernetes deletes an encrypted one if it had an owner that is gone." : "";
         return Stream.of(
-                        replaced.describe("These were created again, and are replaced by the earlier ones")
+                        replaced.describe("The following were created again, and are replaced by the earlier ones")
                                 .map(kinds -> kinds + " Applications then read the earlier contents, such as an old"
                                         + " password." + hiddenOwner),
-                        changingPods.describe("These get an earlier spec, so Kubernetes replaces or removes pods"),
-                        losingParts.describe("These get an earlier spec, which may drop a load balancer, or fields and"
-                                + " versions of live objects"),
+                        changingPods.describe(
+                                "The following get an earlier spec, so Kubernetes replaces or removes pods"),
+                        losingParts.describe(
+                                "The following get an earlier spec, which may drop a load balancer, or fields and"
+                                        + " versions of live objects"),
                         startingPods
-                                .describe("These start pods again, which repeat any unfinished work")
+                                .describe("The following start pods again, which repeat any unfinished work")
                                 .map(kinds -> kinds + " If the pods keep vanishing, restart kube-controller-manager,"
                                         + " which remembers deleted owners."),
                         customResources.describe(
-                                "An operator acts on these, and may change or delete what it manages for them"))
+                                "An operator acts on the following, and may change or delete what it manages for them"))
                 .flatMap(Optional::stream)
                 .map("WARNING: "::concat)
                 .toList();

@@ -341,7 +341,7 @@ final class KubernetesGuardTest {
         var undo = stager().stageUndo(request("", Optional.empty(), false), toAction(copy));
         assertThat(undo.someNames()).containsExactly("/registry/" + SECRET);
         assertThat(run(new Action.UndoRevertedKeys(copy.path(), copy.sha256()))).containsExactly(SECRET);
-        assertThat(answer).contains("took 1 back", "These stay", "PersistentVolumeClaim (1)");
+        assertThat(answer).contains("took 1 back", "The following stay", "PersistentVolumeClaim (1)");
     }
 
     @Test

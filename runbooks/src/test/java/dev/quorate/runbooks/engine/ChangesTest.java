@@ -87,6 +87,29 @@ final class ChangesTest {
         }
     }
 
+    /// Neither this log nor the history after revision 400 has a change.
+    private record QuietSources(ChangeLogState log) implements SnapshotProvider {
+        @Override
+        public Result obtain(ClusterName cluster, String word, Consumer<String> progress) {
+            throw new AssertionError("a question replays nothing");
+        }
+
+        @Override
+        public SnapshotScheduleState scheduleState(ClusterName cluster) {
+            return SnapshotScheduleState.UNKNOWN.with(log);
+        }
+
+        @Override
+        public ChangeSummary summarizeChanges(ClusterName cluster, ChangeQuery query, Instant from, Instant to) {
+            return NOTHING;
+        }
+
+        @Override
+        public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, ChangeQuery query, Interval part) {
+            return new ChangeSummary.OfHistory(NOTHING, 400, 1000);
+        }
+    }
+
     private static ChangesQuestion toQuestion(String line) {
         return (ChangesQuestion) ((ParsedCommand.ClusterQuestion) hear(line)).question();
     }
@@ -231,6 +254,37 @@ final class ChangesTest {
                         .filter(line -> line.startsWith("revert keys")))
                 .hasSize(6)
                 .startsWith("revert keys /registry/namespaces/default from 285 to 318 only deleted");
+    }
+
+    @Test
+    void a_deleted_namespace_comes_before_the_writes_of_its_new_installation() {
+        var at = Scene.AT.minusSeconds(600);
+        var binding = entry(
+                900,
+                Map.of(ChangeKind.OVERWRITTEN, 1L),
+                at.plusSeconds(60),
+                "/registry/a/shop0/",
+                ChangeEntry.Undo.READY);
+        var ranked = List.of(binding, deletion(800, 1, at, "/registry/namespaces/shop"));
+
+        assertThat(answer("changes /registry/", new ChangeSummary(List.of(), List.of(), entries(ranked, 2), true)))
+                .containsSubsequence("from 800 to", "from 900 to");
+    }
+
+    @Test
+    void a_gap_after_a_rollback_is_not_taken_for_a_part_of_the_history() {
+        var end = new Position(500, Scene.AT.minusSeconds(600));
+        var base = new Snapshot(Scene.AT.minus(Duration.ofDays(2)), "base.db", 1, "5e".repeat(32), 40);
+        var spans = List.of(new Span(Scene.CLUSTER, new Position(40, base.at()), end, List.of(base), false));
+        var rollback = new ChangeLogState.Interruption(ChangeLogState.Cause.BREAK, end, Scene.AT, false);
+
+        for (var breaks : List.of(List.of(rollback), List.<ChangeLogState.Interruption>of())) {
+            var log = new ChangeLogState(true, spans, breaks, Map.of(), List.of(), Optional.empty());
+            var report = new ChangesReport(toQuestion("changes /a/"), Scene.NAME, "", new QuietSources(log), Map.of());
+
+            assertThat(report.read(Scene.AT).text())
+                    .startsWith(breaks.isEmpty() ? "I found no change" : "I cannot see all that happened");
+        }
     }
 
     @Test
