@@ -118,7 +118,7 @@ final class KeyRequestsTest {
     }
 
     @Test
-    void the_values_that_a_run_has_replaced_stay_for_a_day_after_its_last_write(@TempDir Path folder)
+    void replaced_values_stay_for_a_day_after_the_last_write_and_the_journal_for_a_week(@TempDir Path folder)
             throws IOException {
         Files.setLastModifiedTime(Files.createFile(folder.resolve("ran.keys")), FileTime.from(Instant.EPOCH));
         Files.createFile(folder.resolve("ran.keys.undo"));
@@ -128,6 +128,8 @@ final class KeyRequestsTest {
         new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofHours(23)));
         assertThat(folder.toFile().list()).hasSize(3);
         new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofHours(25)));
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("ran.keys.journal", "ran.keys.undo");
+        new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofDays(8)));
         assertThat(folder).isEmptyDirectory();
     }
 
