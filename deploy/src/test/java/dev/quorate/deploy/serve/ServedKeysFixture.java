@@ -8,8 +8,8 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.ClusterWiring;
 import dev.quorate.deploy.wiring.SystemClock;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,12 +95,18 @@ abstract class ServedKeysFixture {
         }
     }
 
-    List<Path> listFiles(String folder, String suffix) throws IOException {
-        try (var files = Files.walk(home.resolve("bot"))) {
-            return files.filter(file -> file.resolveSibling("").endsWith(folder)
-                            && file.toString().endsWith(suffix))
-                    .toList();
-        }
+    List<Path> listFiles(String folder, String suffix) {
+        return walk(home.resolve("bot").toFile())
+                .map(File::toPath)
+                .filter(file -> file.resolveSibling("").endsWith(folder)
+                        && file.toString().endsWith(suffix))
+                .toList();
+    }
+
+    /// Skips a file that vanishes meanwhile, because the running bot renames its partial files. `Files.walk` fails.
+    private static Stream<File> walk(File file) {
+        var children = Stream.ofNullable(file.listFiles()).flatMap(Stream::of);
+        return Stream.concat(Stream.of(file), children.flatMap(ServedKeysFixture::walk));
     }
 
     String say(String person, String words) {
