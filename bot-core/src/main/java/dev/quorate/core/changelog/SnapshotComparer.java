@@ -65,8 +65,7 @@ public final class SnapshotComparer {
     }
 
     /// `states` has the newest first. `isNeeded` chooses among the intervals between them, and `hasTime` is asked
-    /// before
-    /// each but the first. A plain word means that one key if any state has it, and otherwise a prefix.
+    /// before each but the first. A plain word means that one key if any state has it, and otherwise a prefix.
     public static Result compare(
             ChangeQuery query, List<State> states, Predicate<Interval> isNeeded, BooleanSupplier hasTime)
             throws IOException {

@@ -14,6 +14,8 @@ public record KubernetesObject(KeyValueFields stored) {
 
     static final String CLAIMS = "persistentvolumeclaims";
     static final String VOLUMES = "persistentvolumes";
+
+    /// Kubernetes stores Services under `services/specs/`.
     static final String SERVICES = "specs";
 
     /// These only hold content, which others find by name. No controller acts on their UID.

@@ -93,10 +93,14 @@ final class LiveObjects {
     /// An encrypted object hides its owner. Operators own most Secrets that have one, so a custom resource that was
     /// created between the two objects may have replaced that owner. So may a ServiceAccount, for a token.
     boolean mayHaveReplacedOwner(KubernetesObject earlier, KubernetesObject present) {
-        return Stream.of(customResources, present.name().contains("token") ? accounts : customResources)
-                .flatMap(created -> Stream.ofNullable(created.get(present.namespace())))
-                .flatMap(created ->
-                        Stream.ofNullable(created.higher(earlier.stored().createRevision())))
-                .anyMatch(next -> next < present.stored().createRevision());
+        return hasCreationBetween(customResources, earlier, present)
+                || (present.name().contains("token") && hasCreationBetween(accounts, earlier, present));
+    }
+
+    private static boolean hasCreationBetween(
+            Map<String, NavigableSet<Long>> byNamespace, KubernetesObject earlier, KubernetesObject present) {
+        var created = byNamespace.get(present.namespace());
+        var next = created == null ? null : created.higher(earlier.stored().createRevision());
+        return next != null && next < present.stored().createRevision();
     }
 }
