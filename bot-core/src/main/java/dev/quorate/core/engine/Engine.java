@@ -175,6 +175,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 people,
                 clock);
         watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
+        // Questions and plans complete their observation here, so that both know the same of lost data.
         UnaryOperator<ClusterState> withHistory = seen ->
                 watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
@@ -228,7 +229,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         people,
                         policy,
                         store,
-                        revisionTracker,
+                        withHistory,
                         watch,
                         clusterQuestions,
                         clock),

@@ -33,7 +33,6 @@ import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
-import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEntry;
@@ -49,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,7 +64,7 @@ public record PlanRequestHandler(
         People people,
         ApprovalPolicy policy,
         Store store,
-        RevisionTracker revisionTracker,
+        UnaryOperator<ClusterState> addPast,
         Watch watch,
         ClusterQuestionHandler questions,
         Clock clock) {
@@ -274,14 +274,9 @@ public record PlanRequestHandler(
             }
             queue.pollLostHosts(seen);
         }
-        var withPast = revisionTracker.addHistoryAndSave(
-                seen.with(snapshots.get().scheduleState(queue.name())), queue.cluster());
-        if (planRequest.slots().containsKey("SNAPSHOT")) {
-            // After a compaction or the loss of the disks, only the watch may know that keys were deleted.
-            withPast = withPast.with(withPast.exam().after(watch.past(queue.name())));
-        }
+        var withPast = addPast.apply(seen);
         var keys = new KeyRequestReader(snapshots.get(), queue.cluster(), watch, recorder);
-        return switch (keys.read(planRequest, watch.addHostReadings(withPast), progressFor(incoming))) {
+        return switch (keys.read(planRequest, withPast, progressFor(incoming))) {
             case KeyRequestReader.Refused(var refusal) ->
                 new RequestPlanner.Attempt(refusal, withPast, Optional.empty());
             case KeyRequestReader.Read(var complete, var names) ->

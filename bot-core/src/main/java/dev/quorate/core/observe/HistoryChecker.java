@@ -203,11 +203,11 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     /// Looks for the lost history on the members that have begun to serve since the last mark, or had it then. Raft
     /// lets such a member take the others' later entries on top of its own data, and then no number tells it from
     /// them.
-    public LostHistory findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
+    public Set<MemberId> findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
             throws InterruptedException {
         var evidence = lost.mark().evidence();
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return lost;
+            return lost.holders();
         }
         if (lost.fork().lastShared() >= evidence.revision()) {
             return findHoldersOfV2Keys(lost, MemberData.of(seen, health));
@@ -224,11 +224,11 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 }
             }
         }
-        return lost.heldBy(holders);
+        return holders;
     }
 
     /// A key counts only while another member shows that the cluster lacks it.
-    private static LostHistory findHoldersOfV2Keys(LostHistory lost, List<MemberData> members) {
+    private static Set<MemberId> findHoldersOfV2Keys(LostHistory lost, List<MemberData> members) {
         var then = lost.mark().v2();
         var isLacking = members.stream().anyMatch(member -> member.v2().contradicts(then));
         var holders = new HashSet<>(lost.holders());
@@ -239,7 +239,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 holders.add(member.member().id());
             }
         }
-        return lost.heldBy(holders);
+        return holders;
     }
 
     private static List<Snapshot> listSnapshotsOf(Sighting lost, ClusterState seen) {

@@ -23,15 +23,12 @@ import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +37,8 @@ import org.slf4j.LoggerFactory;
 /// The mark moves only after the cluster was checked against it. If the check fails, the old mark is stored as a
 /// break, and a new mark follows what the cluster serves since, so that a second loss shows too.
 ///
+/// A check has four steps: recall the [LossState], make a [LossReading], find the [LossTransition], and store it.
+///
 /// Nothing is written to end a mark or a break. Each names the last events that had changed the history, and is
 /// void once there is a later one. `accept data loss` names the break that it ends.
 public final class RevisionTracker {
@@ -47,9 +46,6 @@ public final class RevisionTracker {
 
     /// Another observation may store its result first. A break is then checked against that.
     private static final int MAX_CHECKS = 3;
-
-    /// After this time, what clients have written since a loss may matter more than the data that comes back.
-    private static final Duration MAX_GAP = Duration.ofDays(1);
 
     /// The last events that have changed a cluster's history. A standby bot may have a mark from before them.
     ///
@@ -81,7 +77,12 @@ public final class RevisionTracker {
             Optional<LostHistory> recovered,
             Epoch epoch,
             List<PastRun> rebuilding,
-            StoredTrail trail) {}
+            StoredTrail trail) {
+
+        LossState state() {
+            return LossState.of(mark, lost, recovered);
+        }
+    }
 
     private final RevisionStore revisions;
     private final HistoryMarks marks;
@@ -124,15 +125,18 @@ public final class RevisionTracker {
         var memory = recall(cluster.inventory());
         try {
             for (var checks = 0; checks < MAX_CHECKS && canCheck(seen, memory); checks++) {
-                var outcome = check(seen, memory, new HistoryChecker(cluster.etcd(), clock));
-                var isCompared = memory.mark().isPresent() && !(outcome.result() instanceof HistoryChecker.Undecided);
-                var isStored = storeIfUnchanged(outcome, memory, cluster.inventory());
+                var reading = read(seen, memory, cluster);
+                var result = reading.result();
+                var transition = LossTransition.from(memory.state(), memory.trail(), reading);
+                var isDecided = transition.kind() != LossTransition.Kind.UNDECIDED;
+                var isCompared = memory.mark().isPresent() && isDecided;
+                var isStored = storeIfUnchanged(result, transition, memory, cluster.inventory());
                 memory = recall(cluster.inventory());
-                if (outcome.result() instanceof HistoryChecker.Undecided && canCheck(seen, memory)) {
+                if (!isDecided && canCheck(seen, memory)) {
                     saveUnchecked(seen, memory);
                 }
-                if (isStored || !(outcome.result() instanceof HistoryChecker.Broke)) {
-                    noteProcesses(seen, outcome.result(), isStored);
+                if (isStored || reading.newLoss().isEmpty()) {
+                    noteProcesses(seen, result, isStored);
                     return addPast(seen, memory, isCompared);
                 }
             }
@@ -143,88 +147,19 @@ public final class RevisionTracker {
         return addPast(seen, memory, false);
     }
 
-    /// A stranger gets no first mark.
+    /// A check needs a quorum that no open run has started on trial. A cluster whose id is not accepted gets no first
+    /// mark.
     private static boolean canCheck(ClusterState seen, Memory memory) {
         return seen.health() instanceof ClusterHealth.Clear health
                 && memory.rebuilding().stream().noneMatch(run -> run.mayBeOnTrial(health))
                 && (memory.mark().isPresent() || memory.lineage().accepts(health.id()));
     }
 
-    /// `lost` is the break that the check leaves, and `trail` what is then known of the data's whereabouts.
-    private record Checked(HistoryChecker.Outcome result, Optional<LostHistory> lost, StoredTrail trail) {}
-
-    private Checked check(ClusterState observed, Memory memory, HistoryChecker checker) throws InterruptedException {
-        var seen = observed.with(memory.lineage());
+    private LossReading read(ClusterState seen, Memory memory, ClusterReader cluster) throws InterruptedException {
         var isUndisturbed = isPoll(seen) && listProcesses(seen).equals(confirmedProcesses.get(seen.name()));
-        var mark = memory.mark().orElse(null);
-        var dropped = memory.mark().flatMap(known -> findDrop(known, seen));
-        var result = mark == null
-                ? checker.begin(seen)
-                : dropped.isPresent()
-                        ? checker.noteBreak(dropped.get(), HistoryBreak.Sign.LOWER_REVISION, seen)
-                        : checker.check(mark, seen, isUndisturbed);
-        if (result instanceof HistoryChecker.Continues
-                && memory.epoch().lastBreak().isEmpty()
-                && seen.health() instanceof ClusterHealth.Clear health) {
-            var forgotten = HistoryMark.ofForgottenMember(seen, health);
-            if (forgotten.isPresent()) {
-                result = checker.noteBreak(forgotten.get(), HistoryBreak.Sign.UNSTARTED_MEMBER, seen);
-            }
-        }
-        var open = memory.lost().orElse(null);
-        var broke = result instanceof HistoryChecker.Broke(var lost, _)
-                ? Optional.of(lost)
-                : Optional.<LostHistory>empty();
-        var trail = memory.trail();
-        if (open == null) {
-            var recovered =
-                    memory.recovered().filter(LostHistory::hasLostEvidence).orElse(null);
-            if (recovered != null && checker.isServing(recovered.mark(), seen)) {
-                trail = trail.with(new DataTrail.Gap(recovered.found().at(), clock.now()));
-            }
-            var isIntact = result instanceof HistoryChecker.Continues && !isPoll(seen);
-            // A cluster that was never written to had nothing to lose.
-            var lost = broke.filter(one -> one.mark().hasData());
-            return endIfBack(new Checked(result, lost, isIntact ? trail.withFoldersIn(seen) : trail), seen);
-        }
-
-        // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
-        var wasUnused = mark == null || !mark.hasData();
-        var isOtherData = wasUnused || broke.isPresent();
-        // A newer disk of the same history is no break, but it takes a restart.
-        if ((isOtherData || !isUndisturbed) && !(result instanceof HistoryChecker.Undecided)) {
-            var losesWrites = broke.isPresent() && !wasUnused;
-            var isRecent = !losesWrites || open.found().at().plus(MAX_GAP).isAfter(clock.now());
-            var withGap = losesWrites ? trail.with(new DataTrail.Gap(open.fork().notBefore(), clock.now())) : trail;
-            var mayBeBack = isOtherData || open.hasLostEvidence();
-            if (mayBeBack && checker.isServing(open.mark(), seen)) {
-                return isRecent ? new Checked(result, Optional.empty(), withGap) : new Checked(result, broke, trail);
-            }
-            var nearer = isOtherData && isRecent ? checker.placeAgain(open, seen) : Optional.<LostHistory>empty();
-            if (nearer.isPresent()) {
-                return endIfBack(new Checked(result, nearer, withGap), seen);
-            }
-        }
-        var known = checker.findHolders(open, mark == null ? Set.of() : mark.servedBy(), seen);
-        var lost = broke.isPresent() && !wasUnused ? known.repeatedAt(clock.now()) : known;
-        return endIfBack(new Checked(result, Optional.of(lost), trail), seen);
-    }
-
-    /// A cluster that has all of its data is the same cluster, also under another id.
-    private Checked endIfBack(Checked checked, ClusterState seen) {
-        var lost = checked.lost().orElse(null);
-        if (lost == null || !lost.isBackIn(seen, checked.trail().trail())) {
-            return checked;
-        }
-        var change = new StoredTrail.NewId(
-                clock.now(),
-                lost.mark().sighting().cluster(),
-                lost.found().cluster(),
-                lost.fork().notBefore());
-        var trail = change.before().equals(change.after())
-                ? checked.trail()
-                : checked.trail().with(change);
-        return new Checked(checked.result(), Optional.empty(), trail);
+        var checker = new HistoryChecker(cluster.etcd(), clock);
+        return new LossReading.Reader(checker, seen.with(memory.lineage()), memory.mark(), isUndisturbed)
+                .read(memory.state(), memory.epoch().lastBreak().isPresent());
     }
 
     /// Notes the members' folders if none are known yet, so that a loss before the first question can name them.
@@ -250,7 +185,7 @@ public final class RevisionTracker {
             return;
         }
         var shared = lost.sharedUpTo(revision);
-        if (compared.isRepeated() && lost.found().at().plus(MAX_GAP).isAfter(lost.latest())) {
+        if (compared.isRepeated() && LossTransition.isRecent(lost, lost.latest())) {
             var gap = new DataTrail.Gap(lost.fork().notBefore(), lost.latest());
             shared = marks.saveTrail(cluster.name(), memory.trail().with(gap))
                     ? shared.foundAgainIn(mark.sighting())
@@ -262,27 +197,9 @@ public final class RevisionTracker {
                 MarkText.of(mark, memory.epoch().name()));
     }
 
-    /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
-    /// So is a lower one than the change log had before this observation began.
-    private static Optional<HistoryMark> findDrop(HistoryMark mark, ClusterState seen) {
-        var logged = seen.schedule().changeLog().spans().stream()
-                .filter(span -> span.last().at().isBefore(seen.at())
-                        && span.last().revision() > mark.sighting().revision())
-                .map(span -> new Sighting(
-                        span.cluster(), span.last().revision(), 0, span.last().at()));
-        return Stream.concat(seen.before().stream(), logged)
-                .filter(last -> seen.health() instanceof ClusterHealth.Clear health
-                        && last.cluster().equals(health.id())
-                        && last.cluster().equals(mark.sighting().cluster())
-                        && !last.at().isBefore(mark.sighting().at())
-                        && last.revision() > health.revision())
-                .findFirst()
-                .map(last -> new HistoryMark(
-                        last, mark.term(), mark.servedBy(), mark.evidence(), Optional.empty(), mark.v2()));
-    }
-
-    private synchronized boolean storeIfUnchanged(Checked checked, Memory memory, Inventory cluster) {
-        var next = switch (checked.result()) {
+    private synchronized boolean storeIfUnchanged(
+            HistoryChecker.Outcome result, LossTransition transition, Memory memory, Inventory cluster) {
+        var next = switch (result) {
             case HistoryChecker.Continues(var mark, _) -> mark;
             case HistoryChecker.Broke(_, var mark) -> mark;
             case HistoryChecker.Undecided _ -> null;
@@ -292,24 +209,23 @@ public final class RevisionTracker {
         }
         var name = cluster.name();
         var epoch = memory.epoch();
-        var hasNewId = !checked.trail().newIds().equals(memory.trail().newIds());
-        if (!checked.trail().equals(memory.trail()) && !marks.saveTrail(name, checked.trail()) && hasNewId) {
+        var hasNewId = !transition.trail().newIds().equals(memory.trail().newIds());
+        if (!transition.trail().equals(memory.trail()) && !marks.saveTrail(name, transition.trail()) && hasNewId) {
             return false;
         }
-        if (checked.lost().equals(memory.lost()) && !hasNewId) {
+        if (transition.lost().equals(memory.lost()) && !hasNewId) {
             marks.saveMark(name, MarkText.of(next, epoch.name()));
         } else {
-            checked.lost()
-                    .filter(_ -> checked.result() instanceof HistoryChecker.Broke)
-                    .ifPresent(lost -> {
-                        LOG.warn("{} has left the history that it had: {}", name, lost.sign());
-                        saveSighting(name, lost.mark().sighting(), memory);
-                    });
-            var lost = checked.lost().map(one -> MarkText.of(one, epoch.rebuiltBy()));
+            if (result instanceof HistoryChecker.Broke && transition.lost().isPresent()) {
+                var open = transition.lost().get();
+                LOG.warn("{} has left the history that it had: {}, {}", name, open.sign(), transition.kind());
+                saveSighting(name, open.mark().sighting(), memory);
+            }
+            var lost = transition.lost().map(one -> MarkText.of(one, epoch.rebuiltBy()));
             marks.saveBreak(
                     name,
                     lost.orElse(new MarkText("")),
-                    MarkText.of(next, epoch.with(checked.lost()).name()));
+                    MarkText.of(next, epoch.with(transition.lost()).name()));
         }
         if (!memory.mark().equals(Optional.of(next))) {
             saveSighting(name, next.sighting(), hasNewId ? recall(cluster) : memory);
