@@ -71,7 +71,7 @@ public final class EtcdDatabase {
                     ? toChange(last.get(), newest, readRecentKeys(keys))
                     : Optional.<StoredChange>empty();
             var end = new DatabaseEnd(Math.max(newest, compacted), index, change)
-                    .withOldest(tryReadOldest(keys), compacted > 0)
+                    .withOldest(tryReadOldest(keys, compacted > 0), compacted > 0)
                     .withMembers(tryReadMembers(bolt))
                     .alarmed(readAlarms(bolt))
                     .withSize(bolt.allocatedBytes())
@@ -225,11 +225,22 @@ public final class EtcdDatabase {
         return recent.tailMap(incomplete, false);
     }
 
-    private static List<StoredChange> tryReadOldest(BoltBucket keys) {
+    /// Returns the first changes as far as none can be missing, because a missing one would pass for another history.
+    /// etcd stores every revision from 2 on, in order, and only a compaction leaves gaps. Anything else is damage.
+    private static List<StoredChange> tryReadOldest(BoltBucket keys, boolean isCompacted) {
         var changes = new ArrayList<StoredChange>();
         try {
             for (var entry : keys.readFirst(OLDEST_CHANGES)) {
-                toChange(entry, readLong(entry.key()), new TreeMap<>()).ifPresent(changes::add);
+                var revision = readLong(entry.key());
+                var previous = changes.isEmpty() ? 1 : changes.getLast().revision();
+                var isInOrder = isCompacted
+                        ? revision >= Math.max(2, previous)
+                        : revision == (isFirstOfItsRevision(entry) ? previous + 1 : previous) && revision >= 2;
+                var change = toChange(entry, revision, new TreeMap<>());
+                if (!isInOrder || change.isEmpty()) {
+                    break;
+                }
+                changes.add(change.get());
             }
         } catch (IOException _) {
             return List.of();

@@ -1,5 +1,6 @@
 package dev.quorate.host.wal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -88,6 +89,23 @@ public final class RealLogTest {
                     .containsEntry(revision, Set.of(key))
                     .containsEntry(revision - 1, Set.of(HexFormat.of().formatHex("key 298".getBytes(UTF_8))));
         }
+    }
+
+    @Test
+    void a_damaged_database_that_lacks_its_first_change_is_no_other_history() throws Exception {
+        try (var member = new RealMember(data, 100_000)) {
+            for (var number = 0; number < 20; number++) {
+                member.put("key " + number, new byte[100]);
+            }
+            member.stop();
+        }
+        var file = data.resolve("member/snap/db");
+        var first = "\0".repeat(7) + "\2_" + "\0".repeat(8);
+        Files.writeString(file, Files.readString(file, ISO_8859_1).replace(first, "\0".repeat(17)), ISO_8859_1);
+
+        var known = Map.of(HexFormat.of().formatHex("key 0".getBytes(UTF_8)), 2L);
+        assertThat(read(1).database().orElseThrow().contradicts(known, List.of()))
+                .isFalse();
     }
 
     @Test
