@@ -35,6 +35,7 @@ public final class SceneHost {
     public String enablement = "enabled";
     public Optional<HostView.ConfigFile> configFile = Optional.empty();
     public final List<HostView.DropIn> settingsFiles = new ArrayList<>();
+    public Optional<Container> container = Optional.empty();
 
     public String dataPath = "/var/lib/etcd2";
     public String dataMode = "700";
@@ -153,7 +154,8 @@ public final class SceneHost {
                 mainPid,
                 enablement,
                 configFile,
-                settingsFiles);
+                settingsFiles,
+                container);
     }
 
     private Evidence evidence() {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DataTrail;
@@ -24,6 +25,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.ScenePod;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.Survey;
@@ -40,16 +42,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Which copy the cluster goes on from. The hosts are numbered from 1.
 final class SurveyTest {
     private static final String PLAN_BACKUP = "/var/lib/etcd2/member.quorate-20261122T020000Z-copy";
+    private static final String LOOK = "look in /srv/old on 1, else restore revision 80";
 
     static List<Arguments> withoutQuorum() {
         return List.of(
@@ -147,6 +152,14 @@ final class SurveyTest {
                                 "/data/etcd", emptied(0).snapshot(snapshot(80)).state()),
                         "look in /data/etcd on 1, else restore revision 80"),
                 argumentSet(
+                        "a container has another volume, which cannot be read", remounted("/data", "/srv/new"), LOOK),
+                argumentSet("a container has lost its data-dir", remounted("", "/srv/old"), LOOK),
+                argumentSet(
+                        "a container has an anonymous volume",
+                        remounted("/data", ""),
+                        "look in /data on 1, else restore revision 80"),
+                argumentSet("a container has the same volume", remounted("/data", "/srv/old"), "restore revision 80"),
+                argumentSet(
                         "etcd uses the same folder as before",
                         servedFrom(
                                 "/var/lib/etcd2",
@@ -158,6 +171,13 @@ final class SurveyTest {
     @MethodSource({"withoutQuorum", "besideQuorum"})
     void the_way_out_is(ClusterState seen, String expected) {
         assertThat(describe(Survey.of(seen).wayOut())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/data, /srv/new", "/data, ''", "'', /srv/old"})
+    void the_advice_names_the_earlier_volume_of_a_container(String dataDir, String volume) {
+        assertThat(new DataLossDetector().in(remounted(dataDir, volume)).toString())
+                .contains("/srv/old/member");
     }
 
     @Test
@@ -231,6 +251,18 @@ final class SurveyTest {
     private static ClusterState servedFrom(String path, ClusterState seen) {
         return seen.with(
                 seen.lineage().with(new DataTrail(Map.of(Scene.address(1), path), Optional.empty(), Optional.empty())));
+    }
+
+    /// The container on 1 has served from /srv/old, and now has this volume at /data. No data directory was read.
+    private static ClusterState remounted(String dataDir, String volume) {
+        var command = dataDir.isEmpty() ? List.of("etcd") : List.of("etcd", "--data-dir=" + dataDir);
+        var mounts = new TreeMap<>(Map.of("/data", volume));
+        var scene = emptied(0).snapshot(snapshot(80)).host(1, host -> {
+            host.container =
+                    Optional.of(new Container("docker", "etcd", command, new TreeMap<>(), mounts, List.of(), ""));
+            host.dataKnown = false;
+        });
+        return servedFrom("/srv/old", scene.state());
     }
 
     private static ClusterState sharedUpTo(long revision, ClusterState seen) {

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.loss;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.survey.Location;
@@ -45,8 +46,11 @@ record FolderAdvice(ClusterState seen, List<Location.Folder> folders) {
                 .filter(unit -> unit.onHost("ETCD_DATA_DIR").isEmpty())
                 .flatMap(unit -> unit.setting("ETCD_DATA_DIR"))
                 .map(path -> "has its data-dir at " + path + " inside its container, and no volume is mounted there.")
-                .orElseGet(() ->
-                        "now has its data in " + seen.data(host).orElseThrow().path() + ".");
+                .or(() -> seen.unit(host)
+                        .flatMap(unit -> unit.onHost("ETCD_DATA_DIR"))
+                        .or(() -> seen.data(host).map(HostView.DataDirectory::path))
+                        .map(path -> "now has its data in " + path + "."))
+                .orElse("has no data-dir among its container's settings.");
         return "etcd on " + host + " " + present + former;
     }
 

@@ -216,20 +216,28 @@ record CandidateLister(ClusterState seen) {
     List<Candidate> listFolders() {
         var folders = new ArrayList<Candidate>();
         for (var host : seen.addresses().stream().sorted().toList()) {
-            var present = seen.data(host).map(HostView.DataDirectory::path);
             var unmounted = seen.unit(host)
                     .filter(unit -> unit.container().isPresent()
                             && unit.onHost("ETCD_DATA_DIR").isEmpty())
                     .flatMap(unit -> unit.setting("ETCD_DATA_DIR"));
             var former = Optional.ofNullable(seen.lineage().trail().folders().get(host))
-                    .filter(path -> unmounted.isPresent()
-                            || (present.isPresent() && !present.get().equals(path)));
+                    .filter(path -> hasLeftFolder(host, path));
             Stream.concat(unmounted.stream(), former.stream())
                     .distinct()
                     .forEach(path -> folders.add(new Candidate(
                             new Location.Folder(host, path), Optional.empty(), History.OURS, Condition.UNREAD)));
         }
         return folders;
+    }
+
+    /// A container's mounts decide, because they are known also where its data directory cannot be found or read.
+    private boolean hasLeftFolder(Address host, String folder) {
+        return seen.unit(host)
+                .filter(unit -> unit.container().isPresent())
+                .map(unit -> unit.onHost("ETCD_DATA_DIR").orElse(""))
+                .or(() -> seen.data(host).map(HostView.DataDirectory::path))
+                .filter(present -> !present.equals(folder))
+                .isPresent();
     }
 
     /// The restore that the snapshots themselves point to comes first, and then the furthest.
