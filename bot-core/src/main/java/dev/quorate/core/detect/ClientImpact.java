@@ -5,8 +5,10 @@ import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.Clients.PatroniMode;
 import dev.quorate.core.cluster.Clients.PatroniScope;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +19,10 @@ import java.util.stream.Collectors;
 
 /// What Patroni and Kubernetes do while etcd is interrupted. Cards, outages and answers all take their words from here.
 public record ClientImpact(Clients clients, Interruption interruption, Rollback rollback) {
-    public static final String KUBERNETES_RESTARTS =
-            "kube-apiserver, kube-controller-manager, kube-scheduler and the kubelets";
-
     /// etcd's default token names a Raft index. A restored cluster counts anew, and lets each request wait for that
     /// index.
-    public static final String PATRONI_RESTART = "If Patroni uses an etcd password, restart Patroni after the restore.";
+    private static final String PATRONI_RESTART =
+            "If Patroni uses an etcd password, restart Patroni after the restore.";
 
     private static final int MAX_NAMED_SCOPES = 3;
 
@@ -86,6 +86,23 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
                 seen.lineage().clients(),
                 canPause ? Interruption.PLANNED_OUTAGE : Interruption.OUTAGE,
                 Rollback.TO_BACKUP);
+    }
+
+    /// Returns what is left to do for the clients when this plan has rebuilt the cluster.
+    public static List<String> listFollowUps(Plan plan) {
+        var remarks = plan.typedRemarks();
+        var work = new ArrayList<String>();
+        var isRebuilt = plan.makesItAnew() || plan.survivor().isPresent();
+        if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {
+            work.add("Restart " + ClientRestarts.KUBERNETES + ".");
+        }
+        if (plan.makesItAnew() && remarks.has(Remark.Kind.PATRONI)) {
+            work.add(PATRONI_RESTART);
+        }
+        if (isRebuilt && remarks.has(Remark.Kind.PATRONI)) {
+            work.add("Check `patronictl list`. If it shows maintenance mode, `patronictl resume` ends the pause.");
+        }
+        return work;
     }
 
     /// Whether a question is about these programs, and not only about etcd.
@@ -209,7 +226,7 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
             case POSSIBLE_OUTAGE, OUTAGE, PLANNED_OUTAGE ->
                 "Running pods go on, but nothing can be changed or rescheduled without etcd.";
         };
-        var restart = " Afterwards, restart " + KUBERNETES_RESTARTS + ".";
+        var restart = " Afterwards, restart " + ClientRestarts.KUBERNETES + ".";
         return switch (rollback) {
             case NONE -> meanwhile;
             case LAST_WRITES -> meanwhile + restart;

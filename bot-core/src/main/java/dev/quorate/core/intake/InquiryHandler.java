@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.ClientImpact;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.RunExplanation;
 import dev.quorate.core.layout.StepExplanation;
@@ -144,6 +145,8 @@ public record InquiryHandler(
             if (topic == Topic.CLIENTS) {
                 rows.add(Report.Row.text(ClientImpact.ofRestore(seen).describe()));
                 topic = Topic.RESTORE;
+            } else if (inquiry.topic() == Topic.RESTORE) {
+                rows.add(Report.Row.text(new ClientRestarts(seen.lineage().clients()).explain()));
             }
         }
         findOtherPlan(inquiry, run).ifPresent(command -> {

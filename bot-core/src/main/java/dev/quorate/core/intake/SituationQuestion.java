@@ -15,6 +15,7 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.survey.Survey;
@@ -256,7 +257,9 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                     rows.addAll(past.orElseThrow().rowsOn(Topic.HISTORY));
                 }
             }
-            case STATE, CAUSE, RESTORE, OLD_DATA, STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> {}
+            case RESTORE ->
+                rows.add(Report.Row.text(new ClientRestarts(seen.lineage().clients()).explain()));
+            case STATE, CAUSE, OLD_DATA, STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> {}
         }
         if (PLAN_TOPICS.contains(inquiry.topic())) {
             rows.add(Report.Row.text("No plan is open."));

@@ -18,7 +18,6 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -102,19 +101,8 @@ public final class CompletedRunText {
     }
 
     private static Stream<String> findFollowUps(Plan plan) {
-        var remarks = plan.typedRemarks();
-        var work = new ArrayList<>(remarks.forAfterwards().map(Remark::words).toList());
-        var isRebuilt = plan.makesItAnew() || plan.survivor().isPresent();
-        if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {
-            work.add("Restart " + ClientImpact.KUBERNETES_RESTARTS + ".");
-        }
-        if (plan.makesItAnew() && remarks.has(Remark.Kind.PATRONI)) {
-            work.add(ClientImpact.PATRONI_RESTART);
-        }
-        if (isRebuilt && remarks.has(Remark.Kind.PATRONI)) {
-            work.add("Check `patronictl list`. If it shows maintenance mode, `patronictl resume` ends the pause.");
-        }
-        return work.stream();
+        return Stream.concat(
+                plan.typedRemarks().forAfterwards().map(Remark::words), ClientImpact.listFollowUps(plan).stream());
     }
 
     private static String listFollowUps(Plan plan) {

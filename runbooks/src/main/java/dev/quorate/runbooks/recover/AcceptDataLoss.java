@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -143,6 +144,7 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         "My change log has the lost data up to " + reach.describe()
                                 + ". I will no longer advise restoring it."));
         remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
+        remarks.add(Remark.Kind.AFTERWARDS, new ClientRestarts(seen.lineage().clients()).advise());
         remarks.add(
                 Remark.Kind.REMINDER,
                 "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");

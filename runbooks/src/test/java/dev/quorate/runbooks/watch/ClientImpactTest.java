@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Clients.PatroniScope;
 import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.rehearsal.SimulatedContents;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedUnits;
 import dev.quorate.core.run.RunState;
@@ -155,6 +156,26 @@ final class ClientImpactTest {
             assertThat(kube.awaits(RunState.DONE).text()).contains("Restart kube-apiserver");
             assertThat(String.join(" ", kube.newestRun().plan().remarks())).containsOnlyOnce("kube-apiserver");
         }
+    }
+
+    @Test
+    void a_rollback_by_hand_names_the_clients_to_restart() throws InterruptedException {
+        bot.cluster().databases().serveKubernetes();
+        var machines = new SimulatedMachines(bot.cluster(), bot.clock);
+        machines.write();
+        var backup = new SimulatedContents(bot.cluster()).served().orElseThrow();
+        machines.write();
+        bot.passes(Duration.ofMinutes(12));
+        machines.restoreByHand(backup, "by-hand");
+        bot.seconds(30);
+
+        var restarts = new String[] {"kube-apiserver, kube-controller-manager", "Restart Patroni if"};
+        assertThat(ask("diagnose")).contains(restarts);
+        assertThat(ask("explain restore")).contains(restarts);
+        var preview = (Notice.PlanPreviewed) bot.reply("alice", "preview accept data loss");
+        assertThat(CardView.unabridged(preview.card()).toPlainText()).contains(restarts);
+        assertThat(preview.card().request().plan().typedRemarks().forAfterwards())
+                .anyMatch(remark -> remark.words().contains(restarts[0]));
     }
 
     @Test

@@ -458,7 +458,9 @@ final class LostHistoryTest {
         bot.restarts();
 
         assertThat(bot.calls()).isEmpty();
-        assertThat(ask("diagnose")).startsWith(HEALTHY).contains("The cluster has had a new id since");
+        assertThat(ask("diagnose"))
+                .startsWith(HEALTHY)
+                .contains("The cluster has had a new id since", "restart every client that watches or caches keys");
         bot.runs("restart members");
     }
 

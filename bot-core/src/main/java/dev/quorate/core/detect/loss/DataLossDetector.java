@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
@@ -79,7 +80,10 @@ public final class DataLossDetector implements Detector {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(new LostDataFinding(Survey.of(seen), copies, then).build()));
-            describeReturn(copies).ifPresent(words -> found.add(DATA_RETURNED.inCluster(words)));
+            describeReturn(copies)
+                    .ifPresent(words -> found.add(DATA_RETURNED
+                            .inCluster(words)
+                            .meaning(new ClientRestarts(seen.lineage().clients()).explain())));
             if (copies.lost().isEmpty()) {
                 ObservedPod.all(seen)
                         .filter(pod -> pod.isLeftOutOfLoss() && pod.mayHaveUnreadData())

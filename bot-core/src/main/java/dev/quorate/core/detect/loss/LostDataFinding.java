@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
@@ -39,7 +40,9 @@ record LostDataFinding(Survey survey, Copies copies, Sighting then) {
                 ? ""
                 : " I report this loss until the data is recovered or restored, or until " + BotCommand.ACCEPT_DATA_LOSS
                         + " is approved.";
-        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(advise());
+        var restarts = " " + new ClientRestarts(seen().lineage().clients()).explain();
+        return finding.meaning(describeIds() + describeCopies() + restarts + ending)
+                .curedBy(advise());
     }
 
     private String summarize() {
