@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.history.KeyVersion;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDeadlines;
@@ -17,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 /// Reads the changes of a few past revisions with a short watch. etcd has no other way to name the key of a revision
 /// without loading all keys.
 record RecentChangesReader(Channel channel, Deadline deadline) {
-    private static final int MAX_CHANGES = 1000;
-
     /// etcd serves watches of the past every 100 ms. If the only revision left was a deletion, it sends nothing.
     private static final Duration COMPACTED_WAIT = Duration.ofMillis(400);
 
@@ -63,6 +62,7 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
         private final List<KeyVersion> changes = new ArrayList<>();
         private final CompletableFuture<Answer> answer = new CompletableFuture<>();
         private volatile boolean hasBegun;
+        private int changesOfRevision;
 
         Collector(long last) {
             this.last = last;
@@ -86,12 +86,14 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
 
         private void collect(WatchMessage message) throws IOException {
             while (message.hasEvent()) {
-                var event = message.takeEvent();
-                if (event.getKv().getModRevision() > last || changes.size() == MAX_CHANGES) {
+                var change = message.takeEvent().getKv();
+                var isOfSameRevision = !changes.isEmpty() && changes.getLast().modified() == change.getModRevision();
+                changesOfRevision = isOfSameRevision ? changesOfRevision + 1 : 1;
+                if (change.getModRevision() > last || changesOfRevision > KeySpace.MAX_CHANGES_OF_REVISION) {
                     finish();
                     return;
                 }
-                changes.add(GrpcKeySpace.toVersion(event.getKv()));
+                changes.add(GrpcKeySpace.toVersion(change));
             }
             if (!changes.isEmpty() && changes.getLast().modified() == last) {
                 finish();

@@ -9,6 +9,9 @@ public interface KeySpace {
     /// As a revision, it means the current state.
     long NOW = 0;
 
+    /// More than [KeyEvidence] keeps of a revision, so that it never takes a part for the whole.
+    int MAX_CHANGES_OF_REVISION = 1000;
+
     /// For etcd 2, which keeps no history.
     KeySpace NONE = new KeySpace() {
         @Override
@@ -52,7 +55,8 @@ public interface KeySpace {
     Lookup read(List<String> keys, long revision);
 
     /// Returns the changes between two revisions that the member has reached, the oldest first, as far as they are
-    /// not compacted. Each revision is whole, except that a very large last one may be cut off.
+    /// not compacted. Each revision has all of its writes, except that the list ends where one revision alone
+    /// exceeds `MAX_CHANGES_OF_REVISION`. The revision of a compaction may lack its deletions.
     List<KeyVersion> readChanges(long from, long to);
 
     /// Returns the keys that were created first, in that order. Empty if the database is too large to search.

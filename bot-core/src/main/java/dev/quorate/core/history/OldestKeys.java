@@ -49,7 +49,7 @@ public record OldestKeys(Map<String, Long> created, long before, boolean isFull)
 
     /// Returns an early revision at which this member's history is certainly another one. A key that merely came
     /// back with an older disk is no proof of that, so another key must have been created in the place of a known
-    /// one.
+    /// one. The revision `before` proves nothing, because only some of its keys may be known.
     public Optional<Long> findLostCreation(KeySpace member) {
         var first = created.entrySet().stream().min(Map.Entry.comparingByValue());
         if (first.isEmpty()) {
@@ -63,7 +63,8 @@ public record OldestKeys(Map<String, Long> created, long before, boolean isFull)
         var present = member.findOldest(MAX_KEYS + 1).orElse(List.of());
         return present.stream()
                 .map(KeyVersion::created)
-                .filter(at -> created.containsValue(at)
+                .filter(at -> at < before
+                        && created.containsValue(at)
                         && present.stream().noneMatch(key -> key.created() == at && at.equals(created.get(key.key()))))
                 .findFirst();
     }
