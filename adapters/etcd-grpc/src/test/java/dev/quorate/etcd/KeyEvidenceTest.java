@@ -15,8 +15,10 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.history.KeyVersion;
 import dev.quorate.core.history.MarkText;
+import dev.quorate.core.history.StableKeys;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.testing.Await;
@@ -35,11 +37,13 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -148,7 +152,11 @@ final class KeyEvidenceTest {
         }
 
         Shared compare(KeyEvidence evidence) {
-            return bot.readKeys(endpoint, Await.DEADLINE, evidence::compareWith).orElseThrow();
+            return ask(evidence::compareWith);
+        }
+
+        <T> T ask(Function<KeySpace, T> question) {
+            return bot.readKeys(endpoint, Await.DEADLINE, question).orElseThrow();
         }
 
         @Override
@@ -200,6 +208,60 @@ final class KeyEvidenceTest {
             taken.add(seen.renew(taken.getLast()));
         }
         assertThat(answers).containsOnly(Shared.YES, Shared.UNKNOWN);
+    }
+
+    @Test
+    void many_transactions_of_64_keys_are_no_other_history_after_a_compaction() {
+        IntStream.range(0, 16).forEach(at -> seen.play("t" + at + "/+64"));
+        var evidence = seen.renew(KeyEvidence.NONE);
+        evidence.keys().forEach(key -> seen.play("-" + new String(HexFormat.of().parseHex(key.key()), UTF_8)));
+        seen.play("tick !");
+
+        assertThat(seen.compare(evidence)).isEqualTo(Shared.UNKNOWN);
+        assertThat(evidence.recent().get(evidence.revision())).hasSize(64);
+    }
+
+    @Test
+    void a_revision_that_is_cut_off_gives_keys_but_no_list_of_its_changes() {
+        IntStream.range(0, 9).forEach(at -> seen.play("t" + at + "/+120"));
+        seen.play("-t");
+        var evidence = seen.renew(KeyEvidence.NONE);
+
+        assertThat(evidence.revision()).isEqualTo(seen.revision);
+        assertThat(evidence.recent()).isEmpty();
+        assertThat(seen.compare(evidence)).isEqualTo(Shared.YES);
+    }
+
+    @Test
+    void a_partial_revision_in_a_mark_of_0_7_0_is_no_other_history() {
+        seen.play("a t+3 t0 !");
+        var stored = new MarkText("""
+            seen 1 3 9 1970-01-01T00:00:00Z
+            term 2
+            evidence 3 0 false
+            recent 2 61
+            recent 3 7430
+            """);
+
+        assertThat(seen.compare(stored.toMark().evidence())).isEqualTo(Shared.UNKNOWN);
+    }
+
+    @Test
+    void old_keys_tell_an_emptied_cluster_but_do_not_confirm_an_older_disk() {
+        seen.play("a#40 z#5 a#40 -a39 !");
+        var stable = seen.ask(keys -> StableKeys.read(KeyEvidence.NONE.oldest(), keys));
+        var first = seen.ask(keys -> KeyEvidence.NONE.orFirstKeys(seen.revision, keys));
+        seen.play("lock*3");
+        try (var other = new Etcd()) {
+            other.play("a#40");
+            assertThat(other.ask(stable::areKeptBy)).isFalse();
+
+            other.play("z#5 a#40 lock*4");
+            assertThat(other.ask(stable::areKeptBy)).isTrue();
+            assertThat(other.compare(first)).isEqualTo(Shared.UNKNOWN);
+        }
+        seen.play("!");
+        assertThat(seen.ask(stable::areKeptBy)).isTrue();
     }
 
     @Test

@@ -53,7 +53,9 @@ public record KeyEvidence(
         var from = Math.max(Math.max(2, firstUseful), later - REVISIONS + 1);
         var changes = from <= later ? member.readChanges(from, later) : List.<KeyVersion>of();
         var named = new HashSet<String>();
+        // No key is taken from before a revision that was cut off, because the unread rest may have changed it.
         var last = changes.reversed().stream()
+                .limit(KeySpace.MAX_CHANGES_OF_REVISION)
                 .filter(change -> change.key().length() <= MAX_KEY_LENGTH && named.add(change.key()))
                 .limit(MAX_KEYS)
                 .toList();
@@ -112,7 +114,9 @@ public record KeyEvidence(
         return switch (member.read(names, revision)) {
             case KeySpace.Lookup.Future _ -> Shared.NO;
             case KeySpace.Lookup.Found(var then) ->
-                keys.stream().allMatch(known -> isSame(known, find(known, then))) ? confirmDeletion(member) : Shared.NO;
+                keys.stream().allMatch(known -> isSame(known, find(known, then)))
+                        ? confirmLastWrite(member)
+                        : Shared.NO;
             case KeySpace.Lookup.Unavailable _ ->
                 member.read(names, KeySpace.NOW) instanceof KeySpace.Lookup.Found(var now)
                         ? compareAfterCompaction(now)
@@ -120,23 +124,30 @@ public record KeyEvidence(
         };
     }
 
-    private static Optional<KeyVersion> find(KeyVersion known, List<KeyVersion> found) {
+    static Optional<KeyVersion> find(KeyVersion known, List<KeyVersion> found) {
         return found.stream().filter(one -> one.key().equals(known.key())).findFirst();
     }
 
-    private static boolean isSame(KeyVersion known, Optional<KeyVersion> found) {
+    static boolean isSame(KeyVersion known, Optional<KeyVersion> found) {
         return found.map(one -> known.version() > 0
                         ? one.equals(known)
                         : one.created() == known.created() && one.modified() == known.modified())
                 .orElse(known.isDeletion());
     }
 
-    /// A key is also absent from a history that never had it.
-    private Shared confirmDeletion(KeySpace member) {
+    /// Only the last write confirms a history, because an older disk has the older keys too. If a compaction has
+    /// taken that write, the member must show the same gap.
+    private Shared confirmLastWrite(KeySpace member) {
+        if (keys.stream().noneMatch(key -> key.modified() == revision)) {
+            var hasSameGap = member.read(List.of("00"), revision - 1) instanceof KeySpace.Lookup.Unavailable
+                    && member.readChanges(revision, revision).isEmpty();
+            return hasSameGap ? Shared.YES : Shared.UNKNOWN;
+        }
         var last = keys.getFirst();
         if (!last.isDeletion()) {
             return Shared.YES;
         }
+        // A key is also absent from a history that never had it.
         if (member.read(List.of(last.key()), last.modified() - 1) instanceof KeySpace.Lookup.Found(var before)) {
             return before.isEmpty() ? Shared.NO : Shared.YES;
         }
@@ -170,7 +181,7 @@ public record KeyEvidence(
     /// Compaction keeps the last change of every key. One from the last revisions must be among those that are known.
     private boolean hasForeignChange(KeySpace member) {
         return !recent.isEmpty()
-                && member.findModified(recent.firstKey(), revision).stream()
+                && member.findModified(recent.firstKey(), recent.lastKey()).stream()
                         .flatMap(List::stream)
                         .anyMatch(one ->
                                 !recent.getOrDefault(one.modified(), Set.of()).contains(one.key()));

@@ -36,9 +36,8 @@ public record MarkText(String text) {
                 evidence.revision(),
                 evidence.oldest().before(),
                 evidence.oldest().isFull()));
-        evidence.keys()
-                .forEach(key -> lines.add(
-                        line("key", key.key(), key.created(), key.modified(), key.version(), key.checksum())));
+        evidence.keys().forEach(key -> lines.add(format("key", key)));
+        lines.add(line("whole-revisions", true));
         evidence.recent()
                 .forEach((revision, keys) ->
                         keys.stream().sorted().forEach(key -> lines.add(line("recent", revision, key))));
@@ -47,6 +46,10 @@ public record MarkText(String text) {
             lines.addAll(format(mark.v2()));
         }
         return new MarkText(String.join("", lines));
+    }
+
+    private static String format(String name, KeyVersion key) {
+        return line(name, key.key(), key.created(), key.modified(), key.version(), key.checksum());
     }
 
     private static List<String> format(V2Store v2) {
@@ -85,6 +88,9 @@ public record MarkText(String text) {
     /// `run` takes the place of `after`.
     public static MarkText of(RunEvidence evidence, String run) {
         return new MarkText(of(evidence.mark(), run).text()
+                + evidence.stable().keys().stream()
+                        .map(key -> format("stable-key", key))
+                        .collect(Collectors.joining())
                 + line("log-term", evidence.logTerm())
                 + line("missed", evidence.wasMissed())
                 + line("location", evidence.location().replaceAll("\\R", " ")));
@@ -93,6 +99,7 @@ public record MarkText(String text) {
     public RunEvidence toRunEvidence() {
         return new RunEvidence(
                 toMark(),
+                new StableKeys(toKeys("stable-key")),
                 number(only("log-term"), 0),
                 String.join(" ", only("location")),
                 Boolean.parseBoolean(only("missed").getFirst()));
@@ -126,9 +133,8 @@ public record MarkText(String text) {
                 .collect(Collectors.toSet());
     }
 
-    private KeyEvidence toEvidence() {
-        var head = only("evidence");
-        var keys = all("key")
+    private List<KeyVersion> toKeys(String name) {
+        return all(name)
                 .map(words -> new KeyVersion(
                         toKey(words.getFirst()),
                         number(words, 1),
@@ -136,16 +142,24 @@ public record MarkText(String text) {
                         number(words, 3),
                         number(words, 4)))
                 .toList();
+    }
+
+    private KeyEvidence toEvidence() {
+        var head = only("evidence");
         TreeMap<Long, Set<String>> recent = all("recent")
                 .collect(Collectors.groupingBy(
                         words -> number(words, 0),
                         TreeMap::new,
                         Collectors.mapping(words -> toKey(words.get(1)), Collectors.toSet())));
+        // The last revision in a mark of 0.7.0 may lack keys, so it is dropped. A break needs it to place the copies.
+        if (all("whole-revisions").findAny().isEmpty() && all("break").findAny().isEmpty()) {
+            recent.remove(number(head, 0));
+        }
         var created =
                 all("oldest").collect(Collectors.toMap(words -> toKey(words.getFirst()), words -> number(words, 1)));
         return new KeyEvidence(
                 number(head, 0),
-                keys,
+                toKeys("key"),
                 recent,
                 new OldestKeys(created, number(head, 1), Boolean.parseBoolean(head.get(2))));
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.RunProgress;
 import java.util.Optional;
@@ -29,9 +30,14 @@ record ComparisonText(RunProgress run) {
 
     /// Only a start can exchange a member's data unnoticed.
     Optional<String> describeUncheckedHistory() {
-        return !run.startedHosts().isEmpty() && run.historyAtEnd().orElse(null) instanceof Verdict.Unchecked
-                ? Optional.of("The keys were not compared with those before the run.")
-                : Optional.empty();
+        if (run.startedHosts().isEmpty() || !(run.historyAtEnd().orElse(null) instanceof Verdict.Unchecked verdict)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                verdict.why().equals(RunEvidence.ONLY_STABLE_KEYS)
+                        ? "Old keys are unchanged, so the data was not emptied or exchanged for another cluster's."
+                                + " I could not check that the latest writes were kept."
+                        : "The keys were not compared with those before the run.");
     }
 
     private String describeMembers() {

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
+import dev.quorate.core.history.StableKeys;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
@@ -40,6 +41,23 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
                         etcd.readKeys(voter, DEADLINE, member -> mark.evidence().orFirstKeys(now.revision(), member)))
                 .orElse(mark.evidence());
         return new HistoryMark(now, mark.term(), mark.servedBy(), keys, Optional.empty(), mark.v2());
+    }
+
+    public StableKeys readStableKeys(HistoryMark mark, ClusterState seen, ClusterHealth.Clear health) {
+        var oldest = mark.evidence().oldest();
+        return seen.findHealthyVoter(health)
+                .flatMap(voter -> etcd.readKeys(voter, DEADLINE, member -> StableKeys.read(oldest, member)))
+                .orElse(StableKeys.NONE);
+    }
+
+    /// Whether every serving voter has these keys.
+    public boolean areServed(StableKeys stable, ClusterState seen) throws InterruptedException {
+        if (stable.keys().isEmpty() || !(seen.health() instanceof ClusterHealth.Clear health)) {
+            return false;
+        }
+        var answers = BatchRunner.mapAllInParallel(
+                MemberData.of(seen, health), member -> etcd.readKeys(member.endpoint(), DEADLINE, stable::areKeptBy));
+        return !answers.isEmpty() && answers.stream().allMatch(Optional.of(true)::equals);
     }
 
     /// - `started`: the hosts on which the run has started etcd

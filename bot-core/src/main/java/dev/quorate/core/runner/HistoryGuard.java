@@ -178,11 +178,14 @@ final class HistoryGuard {
         if (verdict instanceof Verdict.Holds && evidence.mark().unconfirmed().isPresent()) {
             verdict = Verdict.unchecked("I saw no loss, but could not compare the keys");
         }
+        if (!(verdict instanceof Verdict.Unchecked)) {
+            return verdict;
+        }
         // A restore compacts the history, so a few writes may leave no key to compare. But only its data has this id.
-        var isRestored = plan.makesItAnew() && servesPlannedId(seen);
-        return isRestored && verdict instanceof Verdict.Unchecked
-                ? Verdict.holds("the cluster has the id and the revision of the restored data")
-                : verdict;
+        if (plan.makesItAnew() && servesPlannedId(seen)) {
+            return Verdict.holds("the cluster has the id and the revision of the restored data");
+        }
+        return checker.areServed(evidence.stable(), seen) ? Verdict.unchecked(RunEvidence.ONLY_STABLE_KEYS) : verdict;
     }
 
     private boolean servesPlannedId(ClusterState seen) {

@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.history.RunEvidence;
+import dev.quorate.core.history.StableKeys;
 import dev.quorate.core.observe.RunEvidenceChecker;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
@@ -69,7 +70,9 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
                     .map(voter -> locate(voter.address(), seen))
                     .sorted()
                     .toList();
-            return Optional.of(new RunEvidence(checker.readMark(seen, health), 0, Amounts.list(places), false));
+            var mark = checker.readMark(seen, health);
+            var stable = checker.readStableKeys(mark, seen, health);
+            return Optional.of(new RunEvidence(mark, stable, 0, Amounts.list(places), false));
         }
         return readFurthestVoter(withPast.apply(observer.withAllData(seen)));
     }
@@ -91,7 +94,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var last = checker.etcd().readLastChange(snapshot);
         var end = new Sighting(
                 plan.clusterId(), last.map(StoredChange::revision).orElse(snapshot.revision()), 0, snapshot.at());
-        return RunEvidence.ofFile(end, last, 0, "in the snapshot " + snapshot.fileName());
+        return RunEvidence.ofFile(end, last, StableKeys.NONE, 0, "in the snapshot " + snapshot.fileName());
     }
 
     /// A quorum that returns must have all that any of its members had applied. The files of one that answers may be
@@ -129,7 +132,9 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var index = plan.makesItAnew() ? 0 : log.map(LogEnd::commit).orElse(0L);
         var end = new Sighting(
                 plan.clusterId(), database.map(DatabaseEnd::revision).orElse(0L), index, seen.at());
-        return Optional.of(RunEvidence.ofFile(end, database.flatMap(DatabaseEnd::newest), term, locate(host, seen)));
+        var stable = database.map(DatabaseEnd::oldest).map(StableKeys::of).orElse(StableKeys.NONE);
+        return Optional.of(
+                RunEvidence.ofFile(end, database.flatMap(DatabaseEnd::newest), stable, term, locate(host, seen)));
     }
 
     private static String locate(Address host, ClusterState seen) {

@@ -189,6 +189,13 @@ public final class SimulatedMachines {
         world.raft.leaders().forEach(leader -> world.raft.commit(leader, data -> data.compactRevision = data.revision));
     }
 
+    /// Spends a revision of which the compaction leaves no trace, as when a key is deleted.
+    public void compactAfterDeletion() {
+        world.raft
+                .leaders()
+                .forEach(leader -> world.raft.commit(leader, data -> data.compactRevision = ++data.revision));
+    }
+
     /// The changes in each directory, by host and name: `10.0.1.2 member`.
     public Map<String, int[]> disks() {
         var disks = new TreeMap<String, int[]>();

@@ -60,6 +60,20 @@ class HistoryGuardTest {
     }
 
     @Test
+    void old_keys_say_how_much_is_proven_when_the_last_writes_are_gone() throws InterruptedException {
+        try (var bot = new TestBot(1)) {
+            var machines = machinesOf(bot);
+            machines.compactAfterDeletion();
+            bot.interceptor.before("Start", () -> bot.interceptor.afterLooks(1, () -> writeAndCompact(bot, machines)));
+            bot.runs(RESTART);
+
+            assertThat(bot.awaits(RunState.DONE).text())
+                    .contains("Old keys are unchanged", "I could not check that the latest writes were kept");
+            assertThat(bot.newestRun().historyAtEnd()).containsInstanceOf(Verdict.Unchecked.class);
+        }
+    }
+
+    @Test
     void the_evidence_outlives_the_bot_and_retry_works_only_once_the_data_is_back() throws InterruptedException {
         try (var bot = new TestBot(1)) {
             var machines = machinesOf(bot);
