@@ -29,6 +29,9 @@ public final class MassDeletionFinder {
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
+    /// The requests of one script follow each other faster.
+    private static final Duration MAX_PAUSE_BEFORE_BULK = Duration.ofSeconds(10);
+
     record Found(long before, long last, long keys, Instant at) {}
 
     private final List<Found> ended = new ArrayList<>();
@@ -51,13 +54,13 @@ public final class MassDeletionFinder {
             latestAt = start.at();
         }
 
-        /// Many keys at once after a few single ones are a deletion of their own.
+        /// Many keys at once, after a pause or after a few single ones, are a deletion of their own.
         boolean endsBefore(long step, Instant at) {
             excess =
                     Math.max(0, excess - Math.abs(Duration.between(latestAt, at).toMillis()) / MILLIS_PER_KEY);
             latestAt = at;
             return (excess == 0 && at.isAfter(deepest.at().plus(START_GRACE)))
-                    || at.isAfter(deepestAt.plus(MAX_PAUSE))
+                    || at.isAfter(deepestAt.plus(step >= MIN_KEYS ? MAX_PAUSE_BEFORE_BULK : MAX_PAUSE))
                     || (step >= MIN_KEYS && largestStep == 1 && deepest.keys() < MIN_KEYS);
         }
 

@@ -140,6 +140,10 @@ public record ChangeLogState(
         public Deletion(ClusterId cluster, long before, long last, long keys, Instant at) {
             this(cluster, before, last, keys, at, 0);
         }
+
+        boolean isInBulk() {
+            return new KeyCount(before, keys).fellInBulkTo(new KeyCount(last, 0));
+        }
     }
 
     /// Returns the span that a replay from this snapshot belongs to.

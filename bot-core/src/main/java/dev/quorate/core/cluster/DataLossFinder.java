@@ -21,6 +21,7 @@ final class DataLossFinder {
     private final Map<String, Snapshot> heldByName = new HashMap<>();
     private final List<KeyCountTrend> endedTrends = new ArrayList<>();
     private final Set<Provenance.KeysLost> lossesSinceBreak = new HashSet<>();
+    private final List<Snapshot> beforeBacklogs = new ArrayList<>();
     private Optional<KeyCountTrend> currentTrend = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
@@ -29,6 +30,7 @@ final class DataLossFinder {
             var one = oldestFirst.get(at);
             if (at > 0) {
                 recordDiscontinuity(oldestFirst.get(at - 1), one, log);
+                recordBacklog(oldestFirst.get(at - 1), one, oldestFirst.getLast());
             }
             one.keyCount().ifPresent(count -> recordKeyCount(one, count));
             if (one.provenance().held().isPresent()) {
@@ -41,7 +43,8 @@ final class DataLossFinder {
 
     /// Returns the snapshot with the hold that was found for it, if any.
     Snapshot withHold(Snapshot one) {
-        return heldByName.getOrDefault(one.fileName(), one);
+        var held = heldByName.get(one.fileName());
+        return held == null ? one : one.with(one.provenance().fillGapsFrom(held.provenance()));
     }
 
     /// The file names of those that stay until the number of keys has recovered. A peak stays for good if some
@@ -51,9 +54,25 @@ final class DataLossFinder {
                 .filter(one ->
                         one.hasShrunk() || !KeyCountTrend.hasPercentOfKeys(lastCounted.orElseThrow(), 100, one.peak()))
                 .map(KeyCountTrend::peak);
-        return Stream.concat(unmatched, currentTrend.stream().flatMap(KeyCountTrend::snapshotsToKeep))
+        return Stream.of(
+                        unmatched,
+                        currentTrend.stream().flatMap(KeyCountTrend::snapshotsToKeep),
+                        beforeBacklogs.stream())
+                .flatMap(some -> some)
                 .map(Snapshot::fileName)
                 .collect(Collectors.toSet());
+    }
+
+    /// A snapshot with far fewer keys than the held one after it shows that those keys were only a backlog. It stays
+    /// for as long as their loss would be reported.
+    private void recordBacklog(Snapshot before, Snapshot held, Snapshot newest) {
+        var lost = held.provenance().keysLost();
+        if (lost.isPresent()
+                && lost.get().at().plus(KeyLoss.MAX_AGE).isAfter(newest.at())
+                && before.keyCount().isPresent()
+                && !KeyCountTrend.hasPercentOfKeys(before, 50, held)) {
+            beforeBacklogs.add(before);
+        }
     }
 
     private void recordDiscontinuity(Snapshot before, Snapshot after, ChangeLogState log) {

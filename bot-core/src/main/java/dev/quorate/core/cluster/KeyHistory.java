@@ -9,7 +9,15 @@ import java.util.function.LongFunction;
 /// - `compacted`: no earlier revision can be read; 0 if all can
 /// - `fall`: the latest deletion of most keys, if the history has it and the keys have not come back
 /// - `hasNamespaces`: a search has seen that Kubernetes still has its namespace `default`
-public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, boolean hasNamespaces) {
+/// - `lastRequest`: the deletion in bulk after which there were never again twice as many keys as now. `fall` may begin
+///   with earlier ones
+public record KeyHistory(
+        KeyCount now, long compacted, Optional<KeyFall> fall, boolean hasNamespaces, Optional<KeyFall> lastRequest) {
+
+    public KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, boolean hasNamespaces) {
+        this(now, compacted, fall, hasNamespaces, Optional.empty());
+    }
+
     public KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall) {
         this(now, compacted, fall, false);
     }

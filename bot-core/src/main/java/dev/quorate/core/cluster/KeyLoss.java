@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 /// Most keys of a cluster that serves were deleted, and have not come back. etcd's history shows that until it is
 /// compacted. After that, the watch remembers it, or a snapshot's restore test has counted the keys.
 ///
+/// A deletion that people meant is none, as [IntendedDeletions] decides. A restore of later data does not end it.
+///
 /// - `isAbrupt`: the keys went in bulk, or were permanent and had been there for long. A queue is neither
 public record KeyLoss(
         ClusterState seen, ClusterHealth.Clear health, KeyHistory history, KeyFall fall, boolean isAbrupt) {
     private static final Duration MAX_NEWS_AGE = Duration.ofDays(1);
-    private static final Duration MAX_AGE = Duration.ofDays(7);
+    static final Duration MAX_AGE = Duration.ofDays(7);
 
     /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
     public static Optional<KeyLoss> in(ClusterState seen) {
@@ -25,6 +27,7 @@ public record KeyLoss(
         var recorded = findRecordedDeletion(seen, health.id()).map(Past.Deletion::fall);
         return history(seen)
                 .flatMap(history -> Stream.concat(history.fall().stream(), recorded.stream())
+                        .flatMap(fall -> findSuspectPart(fall, history, health.id(), seen).stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
                         .max(Comparator.comparing(KeyFall::isInBulk))
                         .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
@@ -54,7 +57,11 @@ public record KeyLoss(
         var byRange = Optional.of(byMetrics)
                 .filter(fall -> fall.isInBulk()
                         && history.filter(KeyHistory::hasNamespaces).isEmpty());
-        return Stream.concat(history.flatMap(KeyHistory::fall).stream(), byRange.stream())
+        var known = history.orElseGet(() -> new KeyHistory(byMetrics.after(), 0, Optional.empty()));
+        return Stream.concat(known.fall().stream(), byRange.stream())
+                .flatMap(fall -> searched.health() instanceof ClusterHealth.Clear health
+                        ? findSuspectPart(fall, known, health.id(), searched).stream()
+                        : Stream.of(fall))
                 .max(Comparator.comparing(KeyFall::isInBulk));
     }
 
@@ -68,7 +75,7 @@ public record KeyLoss(
                         .filter(then -> then.fall().isInBulk()
                                 && then.at().isAfter(span.first().at())
                                 && (isNewest || then.at().isBefore(span.last().at())))
-                        .map(Past.Deletion::fall)
+                        .flatMap(then -> findSuspectPart(then, seen))
                         .filter(fall -> !isNewest || !isUndone(fall, span.cluster(), seen)));
     }
 
@@ -94,11 +101,10 @@ public record KeyLoss(
                         .settled()
                         .filter(then.at()::isBefore)
                         .isEmpty())
-                .map(Past.Deletion::fall);
+                .flatMap(then -> findSuspectPart(then, seen));
         return reported.flatMap(fall -> seen.catalog()
                 .undamaged()
                 .filter(one -> !one.isReplayed() && mayBeOfCluster(one, cluster))
-                .takeWhile(one -> one.revision() < fall.after().revision() || !wasRequested(one.provenance()))
                 .filter(one -> one.revision() <= fall.before().revision())
                 .findFirst());
     }
@@ -107,29 +113,73 @@ public record KeyLoss(
         return seen.exam()
                 .past()
                 .deletion()
-                .filter(then -> then.cluster().equals(cluster)
+                .filter(then -> isInHistoryOf(
+                                cluster, then.cluster(), then.fall().after().revision(), seen)
                         && !seen.lineage().snapshots().isBeforeAcceptedLoss(then.at()));
+    }
+
+    private static Optional<KeyFall> findSuspectPart(Past.Deletion then, ClusterState seen) {
+        var history = new KeyHistory(then.fall().after(), 0, Optional.empty());
+        return findSuspectPart(then.fall(), history, then.cluster(), seen);
+    }
+
+    private static Optional<KeyFall> findSuspectPart(
+            KeyFall fall, KeyHistory history, ClusterId cluster, ClusterState seen) {
+        return new IntendedDeletions(seen.lineage())
+                .findSuspectPart(
+                        fall, history, cluster, listOwnSnapshots(seen, cluster).toList());
+    }
+
+    /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or
+    /// the one from whose later data it was restored.
+    static boolean isInHistoryOf(ClusterId cluster, ClusterId then, long revision, ClusterState seen) {
+        return cluster.equals(then)
+                || findRestoreSource(cluster, seen)
+                        .filter(source -> source.provenance().cluster().equals(Optional.of(then))
+                                && revision <= source.revision())
+                        .isPresent();
+    }
+
+    private static Optional<Snapshot> findRestoreSource(ClusterId cluster, ClusterState seen) {
+        return seen.lineage().current().equals(Optional.of(cluster))
+                ? seen.lineage().snapshots().restored().flatMap(seen.catalog()::findByName)
+                : Optional.empty();
     }
 
     private static Optional<KeyLoss> findInSnapshots(
             ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
         var now = history.now();
-        var counts = listOwnSnapshots(seen, health)
-                .flatMap(one -> one.keyCount().stream())
+        var intended = new IntendedDeletions(seen.lineage());
+        var counts = listOwnSnapshots(seen, health.id())
+                .flatMap(one -> intended.subtractFrom(one).keyCount().stream())
                 .filter(count -> count.revision() <= now.revision())
                 .toList();
         for (var at = 0; at < counts.size(); at++) {
             var before = counts.get(at);
-            if (before.isLostAt(now)) {
-                var after = at == 0 ? now : counts.get(at - 1);
+            var after = at == 0 ? now : counts.get(at - 1);
+            if (before.isLostAt(now) || (before.isMostlyGoneAt(now) && before.isLostAt(after))) {
                 var earlier = findNewestOfOneHistory(counts.subList(at + 1, counts.size()));
                 var hadLasted = earlier.isEmpty() || earlier.get().isHalvedAt(now);
-                var isAbrupt = hadLasted && before.permanent().isPresent();
-                var loss = new KeyLoss(seen, health, history, new KeyFall(before, after), isAbrupt);
-                return before.isLostAt(after) ? Optional.of(loss) : Optional.empty();
+                var isAbrupt = hadLasted && before.permanent().isPresent() && !wentOneByOne(before, after, seen);
+                return before.isLostAt(after)
+                        ? findSuspectPart(new KeyFall(before, after), history, health.id(), seen)
+                                .map(fall -> new KeyLoss(seen, health, history, fall, isAbrupt))
+                        : Optional.empty();
             }
         }
         return Optional.empty();
+    }
+
+    /// Whether the change log has all revisions between the two counts, and no deletion in bulk among them.
+    private static boolean wentOneByOne(KeyCount before, KeyCount after, ClusterState seen) {
+        var log = seen.schedule().changeLog();
+        return !before.fellInBulkTo(after)
+                && log.findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
+                        .filter(span -> span.last().revision() >= after.revision())
+                        .anyMatch(span -> log.deletionsIn(span)
+                                .noneMatch(one -> one.last() > before.revision()
+                                        && one.before() < after.revision()
+                                        && one.isInBulk()));
     }
 
     /// A count at a lower revision than an older one is from a time when the cluster had lost its data.
@@ -137,12 +187,17 @@ public record KeyLoss(
         return newestFirst.stream().max(Comparator.comparingLong(KeyCount::revision));
     }
 
-    /// The sound snapshots that may be of this cluster, the newest first.
-    private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterHealth.Clear health) {
+    /// The sound snapshots that may be of this cluster's history, the newest first.
+    private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterId cluster) {
+        var restoredAt = findRestoreSource(cluster, seen).map(Snapshot::at).orElse(Instant.MIN);
         return seen.catalog()
                 .undamaged()
-                .filter(one -> mayBeOfCluster(one, health.id())
-                        && !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));
+                .filter(one -> mayBeOfCluster(one, cluster)
+                        || (!one.isOfAnotherTool()
+                                && !one.at().isAfter(restoredAt)
+                                && isInHistoryOf(
+                                        cluster, one.provenance().cluster().orElseThrow(), one.revision(), seen)))
+                .filter(one -> !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));
     }
 
     private static boolean mayBeOfCluster(Snapshot one, ClusterId cluster) {
@@ -166,23 +221,11 @@ public record KeyLoss(
 
     /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.
     public Optional<Snapshot> snapshot() {
-        return listOwnSnapshots(seen, health)
+        return listOwnSnapshots(seen, health.id())
                 .filter(one -> one.revision() <= before().revision())
                 .findFirst()
                 .map(seen.catalog()::findBeforeFirstLoss)
                 .filter(this::mayHaveLostKeys);
-    }
-
-    /// Returns the snapshot from which the cluster was restored, unless it is known to lack the keys. It has the
-    /// cluster's earlier id.
-    Optional<Snapshot> findRestoredSnapshot() {
-        return seen.lineage()
-                .snapshots()
-                .restored()
-                .flatMap(seen.catalog()::findByName)
-                .filter(one -> !one.is(Proof.Kind.DAMAGED) && !mayBeOfCluster(one, health.id()))
-                .filter(one -> !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()))
-                .filter(one -> one.revision() <= before().revision() && mayHaveLostKeys(one));
     }
 
     private boolean mayHaveLostKeys(Snapshot one) {
@@ -202,20 +245,9 @@ public record KeyLoss(
         return reach.endsAtDeletion() || likelyHasLostKeys(reach.snapshot());
     }
 
-    /// Whether the loss is recent and may be unnoticed. Whoever has asked for a snapshot since has seen this cluster
-    /// as it is, and that snapshot keeps the history that there was.
+    /// Whether the loss is recent, and so may be unnoticed.
     public boolean isNews() {
-        return isAbrupt
-                && !isOlderThan(MAX_NEWS_AGE)
-                && listOwnSnapshots(seen, health).noneMatch(one -> isBefore(one) && wasRequested(one.provenance()));
-    }
-
-    private static boolean wasRequested(Provenance known) {
-        return switch (known.purpose()) {
-            case REQUESTED -> true;
-            case UNKNOWN -> known.maker() == Provenance.Maker.PLAN;
-            case BEFORE_REPAIR, BEFORE_RESTORE -> false;
-        };
+        return isAbrupt && !isOlderThan(MAX_NEWS_AGE);
     }
 
     /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it,
@@ -226,7 +258,9 @@ public record KeyLoss(
                         .filter(_ -> health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host.address()))))
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
-        var saved = listOwnSnapshots(seen, health).filter(this::isBefore).map(Snapshot::at);
+        var saved = listOwnSnapshots(seen, health.id())
+                .filter(one -> one.revision() >= fall.after().revision())
+                .map(Snapshot::at);
         var noted = findRecordedDeletion(seen, health.id())
                 .filter(then -> then.fall().after().revision() >= fall.after().revision())
                 .map(Past.Deletion::at);

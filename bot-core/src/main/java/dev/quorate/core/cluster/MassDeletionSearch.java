@@ -59,7 +59,16 @@ final class MassDeletionSearch {
             var _ = countKeysAt(now.revision() - back);
         }
         var fall = findLastBulkDeletion().or(() -> findGradualLoss().filter(_ -> !sawRoutineDeletes));
-        return new KeyHistory(now, compactRevision, fall, hasNamespaces());
+        var last = fall.flatMap(_ -> findLastRequest());
+        return new KeyHistory(now, compactRevision, fall, hasNamespaces(), last);
+    }
+
+    private Optional<KeyFall> findLastRequest() {
+        return counts.descendingMap().values().stream()
+                .filter(count -> count.isHalvedAt(now))
+                .findFirst()
+                .map(high -> bisect(high, counts.higherEntry(high.revision()).getValue(), 2 * now.keys()))
+                .filter(this::isMassDeletion);
     }
 
     private Optional<KeyFall> findLastBulkDeletion() {
@@ -166,7 +175,10 @@ final class MassDeletionSearch {
     /// Returns two revisions at which the number of keys passes the middle between these counts. They are neighbors
     /// unless the counts are used up.
     private KeyFall bisect(KeyCount from, KeyCount to) {
-        var middle = (from.keys() + to.keys()) / 2;
+        return bisect(from, to, (from.keys() + to.keys()) / 2);
+    }
+
+    private KeyFall bisect(KeyCount from, KeyCount to, long middle) {
         var high = from;
         var low = to;
         while (low.revision() - high.revision() > 1) {

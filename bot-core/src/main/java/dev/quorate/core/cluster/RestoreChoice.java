@@ -63,6 +63,44 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
                         .isPresent();
     }
 
+    /// Returns the end of the history in which `best` stops before a deletion. That restore loses no write, because
+    /// `restore keys` can follow it. It is empty if `best` stops at no deletion, if the later state is of no use,
+    /// or if the cluster serves that state.
+    public Optional<RestoreReach> findBeyondDeletion(ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear
+                && seen.lineage().continuity().openBreak().isEmpty()) {
+            return Optional.empty();
+        }
+        var log = seen.schedule().changeLog();
+        return seen.catalog()
+                .bestAcrossDeletions()
+                .flatMap(one -> seen.catalog().latest().equals(Optional.of(one))
+                        ? afterLoss
+                        : Optional.of(log.findSpanOf(one)
+                                .map(span -> RestoreReach.toEndOf(span, one, seen))
+                                .orElseGet(() -> RestoreReach.withoutLog(one))))
+                .filter(later -> !later.command().equals(best.command()))
+                .filter(later -> !wasKubernetesWiped(seen) && !endsWithDeletion(later, log));
+    }
+
+    /// Controllers act on missing objects at once, and make new ones that stand in the way of the deleted ones. Only
+    /// the keys of Kubernetes go with a namespace.
+    private boolean wasKubernetesWiped(ClusterState seen) {
+        return seen.lineage().clients().kubernetes()
+                || best.snapshot()
+                        .keyCount()
+                        .filter(had -> had.permanent().orElse(Long.MAX_VALUE)
+                                < had.unleased().orElse(0))
+                        .isPresent();
+    }
+
+    /// Whether a deletion in bulk is all that the later data adds.
+    private boolean endsWithDeletion(RestoreReach later, ChangeLogState log) {
+        return log.findSpanOf(later.snapshot()).stream()
+                .flatMap(log::deletionsIn)
+                .anyMatch(one -> one.isInBulk() && one.before() == best.revision() && one.last() == later.revision());
+    }
+
     /// Returns the sentences that tell the two restores apart. There must be two.
     public String describeLoss() {
         var newest = afterLoss.orElseThrow();

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ChangeLogState.Span;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// How far a restore gets that starts from a snapshot, and the command for that. All advice to restore asks here.
 /// With a change log it goes on to the end of the snapshot's span, but never across a deletion that a count of the
@@ -33,13 +34,19 @@ public record RestoreReach(
     /// Returns the restore that brings the deleted keys back, and loses the least.
     public static Optional<RestoreReach> before(KeyLoss loss) {
 
-        return loss.seen().schedule().changeLog().spans().reversed().stream()
-                .filter(span -> span.cluster().equals(loss.health().id()))
-                .flatMap(span -> before(loss.fall(), span, loss.seen()).stream())
+        var seen = loss.seen();
+        var id = loss.health().id();
+        // The log may go on with writes that a restore has given up since.
+        Predicate<RestoreReach> isOfThisHistory = reach -> KeyLoss.isInHistoryOf(
+                id, reach.snapshot().provenance().cluster().orElse(id), reach.revision(), seen);
+        return seen.schedule().changeLog().spans().reversed().stream()
+                .flatMap(span -> before(loss.fall(), span, seen).stream())
+                .filter(isOfThisHistory)
                 .findFirst()
-                .or(() -> loss.snapshot().map(snapshot -> of(snapshot, loss.seen())))
-                // The log that follows it has the writes that the restore has given up.
-                .or(() -> loss.findRestoredSnapshot().map(RestoreReach::withoutLog));
+                .or(() -> loss.snapshot()
+                        .map(one -> Optional.of(of(one, seen))
+                                .filter(isOfThisHistory)
+                                .orElseGet(() -> withoutLog(one))));
     }
 
     private static Optional<RestoreReach> before(KeyFall fall, Span span, ClusterState seen) {
@@ -98,7 +105,9 @@ public record RestoreReach(
 
     private static Stop findStop(KeyFall fall, Span span, ClusterState seen) {
         return findDeletion(fall, span, seen)
-                .map(one -> new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
+                .map(one -> skipPlanned(one, seen) > one.before()
+                        ? new Stop(skipPlanned(one, seen), Optional.empty())
+                        : new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
                 .orElseGet(() -> new Stop(fall.before().revision(), Optional.empty()));
     }
 
@@ -112,7 +121,8 @@ public record RestoreReach(
                 .deletionsIn(span)
                 .filter(one -> one.last() > had.revision()
                         && one.before() < fall.after().revision()
-                        && 10 * one.keys() >= lost)
+                        && 10 * one.keys() >= lost
+                        && skipPlanned(one, seen) < one.last())
                 .toList();
         return between.stream()
                 .filter(one -> one.undoneUntil() == 0)
@@ -120,12 +130,18 @@ public record RestoreReach(
                 .or(() -> between.reversed().stream().findFirst());
     }
 
+    private static long skipPlanned(ChangeLogState.Deletion deletion, ClusterState seen) {
+        return new IntendedDeletions(seen.lineage()).skipPlanned(deletion.before(), deletion.cluster());
+    }
+
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.
     public static Optional<KeyFall> findCountedFall(Snapshot snapshot, ClusterState seen) {
         var log = seen.schedule().changeLog();
         var span = log.findSpanOf(snapshot);
         var catalog = seen.catalog();
+        var intended = new IntendedDeletions(seen.lineage());
         var later = catalog.all().reversed().stream()
+                .map(intended::subtractFrom)
                 .filter(one -> one.revision() >= snapshot.revision()
                         && span.filter(own -> own.has(one)).isPresent())
                 .toList();
@@ -139,7 +155,8 @@ public record RestoreReach(
         }
         // After an earlier moment, the keys may have come back.
         var now = KeyLoss.history(seen).map(KeyHistory::now);
-        return snapshot.keyCount()
+        return intended.subtractFrom(snapshot)
+                .keyCount()
                 .flatMap(had -> later.stream()
                         .filter(Snapshot::isReplayed)
                         .flatMap(one -> one.keyCount().stream())
@@ -149,6 +166,11 @@ public record RestoreReach(
                                         || now.filter(had::isHalvedAt).isPresent())
                         .findFirst()
                         .map(has -> new KeyFall(had, has)));
+    }
+
+    /// The command that brings back the keys of this moment which are absent now.
+    public BotCommand restoreKeys() {
+        return BotCommand.restoreKeys(KeyPattern.ALL, command.object());
     }
 
     /// Whether the change log adds anything to the snapshot.

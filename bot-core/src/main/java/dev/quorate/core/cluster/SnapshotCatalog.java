@@ -23,6 +23,7 @@ public final class SnapshotCatalog {
     private static final Duration RECENT_LOSS_AGE = Duration.ofDays(7);
 
     private final Lineage lineage;
+    private final IntendedDeletions intended;
     private final ChangeLogState log;
     private final Set<String> namesOnDisk = new HashSet<>();
     private final Map<String, Integer> positions = new HashMap<>();
@@ -67,6 +68,7 @@ public final class SnapshotCatalog {
             Instant now) {
         this.lineage = lineage;
         this.log = log;
+        intended = new IntendedDeletions(lineage);
         files.forEach(file -> namesOnDisk.add(file.fileName()));
         var ordered = new SnapshotOrder(lineage, now)
                 .newestFirst(offSite.map(listed -> mergeWithOffSite(files, listed)).orElse(files).stream()
@@ -75,6 +77,7 @@ public final class SnapshotCatalog {
         var losses = new DataLossFinder(
                 ordered.reversed().stream()
                         .filter(SnapshotCatalog::isTrustworthy)
+                        .map(intended::subtractFrom)
                         .toList(),
                 log);
         settled = Stream.concat(
@@ -175,16 +178,28 @@ public final class SnapshotCatalog {
         return latest(this::isOnDisk);
     }
 
-    /// The one to advise: `latest`, unless that is of a cluster that had lost its data.
+    /// What `latest` stands for: the newest one, unless that is of a cluster that had lost its data or most of its
+    /// keys.
     public Optional<Snapshot> bestToRestore() {
+        return findBest(_ -> true);
+    }
+
+    /// Like `bestToRestore`, but it goes back before no deletion, only before a break in the history.
+    Optional<Snapshot> bestAcrossDeletions() {
+        return findBest(good -> good.provenance().keysLost().isEmpty()
+                || good.provenance().history().precedesBreak());
+    }
+
+    /// Only the holds that `counts` accepts are a reason to go back.
+    private Optional<Snapshot> findBest(Predicate<Snapshot> counts) {
         return latest().or(() ->
                         undamaged().filter(one -> !wasReplacedByRestore(one)).findFirst())
-                .map(one -> findBeforeLoss(one).orElse(one))
-                .map(this::findBeforeUnsettledBreak);
+                .map(one -> findBeforeLoss(one, counts).orElse(one))
+                .map(one -> findBeforeUnsettledBreak(one, counts));
     }
 
     /// New data can outgrow the lost data. Without the stored break, only the notes then tell of the loss.
-    private Snapshot findBeforeUnsettledBreak(Snapshot one) {
+    private Snapshot findBeforeUnsettledBreak(Snapshot one, Predicate<Snapshot> counts) {
         return heldSnapshots.stream()
                 .filter(good ->
                         positionOf(good) > positionOf(one) && !leadsToNoKeys(good) && !isOfTransientCluster(good))
@@ -192,7 +207,7 @@ public final class SnapshotCatalog {
                         && !isSettled(good)
                         && !good.at().plus(RECENT_LOSS_AGE).isBefore(one.at()))
                 .reduce((_, older) -> older)
-                .map(this::findBeforeFirstLoss)
+                .map(good -> findBeforeFirstLoss(good, counts))
                 .orElse(one);
     }
 
@@ -295,15 +310,23 @@ public final class SnapshotCatalog {
                 .map(lost -> lost.revision() > kept.extent().revision())
                 .orElse(true);
         return isEmpty(one)
-                || findHeldBeforeLoss(one, true).filter(isLostAfterKept).isPresent();
+                || findHeldBeforeLoss(one, true, _ -> true)
+                        .filter(isLostAfterKept)
+                        .isPresent();
     }
 
     /// Returns the snapshot from before a loss, if this one still lacks what was lost.
     public Optional<Snapshot> findBeforeLoss(Snapshot one) {
+        return findBeforeLoss(one, _ -> true);
+    }
+
+    private Optional<Snapshot> findBeforeLoss(Snapshot one, Predicate<Snapshot> counts) {
         var acrossBreak = Copy.of(one, lineage).timeline() == Copy.Timeline.CURRENT
                 ? findOfLostHistory()
                 : Optional.<Snapshot>empty();
-        return acrossBreak.or(() -> findHeldBeforeLoss(one, true)).map(this::findBeforeFirstLoss);
+        return acrossBreak
+                .or(() -> findHeldBeforeLoss(one, true, counts))
+                .map(good -> findBeforeFirstLoss(good, counts));
     }
 
     /// Returns the newest snapshot that has writes which the cluster has lost in an open break.
@@ -315,12 +338,20 @@ public final class SnapshotCatalog {
 
     /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one.
     Snapshot findBeforeFirstLoss(Snapshot one) {
-        return findHeldBeforeLoss(one, false).map(this::findBeforeFirstLoss).orElse(one);
+        return findBeforeFirstLoss(one, _ -> true);
     }
 
-    private Optional<Snapshot> findHeldBeforeLoss(Snapshot one, boolean ofAnyAge) {
+    private Snapshot findBeforeFirstLoss(Snapshot one, Predicate<Snapshot> counts) {
+        return findHeldBeforeLoss(one, false, counts)
+                .map(good -> findBeforeFirstLoss(good, counts))
+                .orElse(one);
+    }
+
+    private Optional<Snapshot> findHeldBeforeLoss(Snapshot one, boolean ofAnyAge, Predicate<Snapshot> counts) {
         return listHeldBefore(one)
-                .filter(good -> lacksDataOf(one, good, ofAnyAge) && !isLossAccepted(good))
+                .filter(counts)
+                .filter(good -> lacksDataOf(intended.subtractFrom(one), intended.subtractFrom(good), ofAnyAge)
+                        && !isLossAccepted(good))
                 .findFirst()
                 .map(good -> KeyCountTrend.pickNewestFull(listHeldForSameLoss(good, one)));
     }
@@ -344,7 +375,7 @@ public final class SnapshotCatalog {
     }
 
     /// Whoever asks for a snapshot after a deletion says that it was meant, as `accept data loss` does.
-    boolean isLossAccepted(Snapshot good) {
+    public boolean isLossAccepted(Snapshot good) {
         var lost = good.provenance().keysLost();
         if (lineage.snapshots().isBeforeAcceptedLoss(good.at()) || (lost.isEmpty() && isSettled(good))) {
             return true;
@@ -384,7 +415,10 @@ public final class SnapshotCatalog {
     /// Returns the held snapshots that whoever restores this one must hear of: the better one, and those of the last
     /// loss.
     public List<Snapshot> listPreLossSnapshots(Snapshot one) {
-        var last = listHeldBefore(one).limit(1).flatMap(good -> listHeldForSameLoss(good, one).reversed().stream());
+        var last = listHeldBefore(one)
+                .limit(1)
+                .filter(good -> good.provenance().keysLost().isEmpty() || !isLossAccepted(good))
+                .flatMap(good -> listHeldForSameLoss(good, one).reversed().stream());
         return Stream.concat(findBeforeLoss(one).stream(), last).distinct().toList();
     }
 
@@ -392,7 +426,7 @@ public final class SnapshotCatalog {
     public Optional<Snapshot> findWithMoreKeys(Snapshot one) {
         return olderThan(one)
                 .filter(older -> one.keyCount().isPresent()
-                        && !KeyCountTrend.hasPercentOfKeys(one, 90, older)
+                        && !KeyCountTrend.hasPercentOfKeys(intended.subtractFrom(one), 90, intended.subtractFrom(older))
                         && findFlaw(older).isEmpty())
                 .max(Comparator.comparingLong(KeyCountTrend::countUnleasedKeys));
     }

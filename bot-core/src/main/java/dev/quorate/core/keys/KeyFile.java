@@ -143,6 +143,16 @@ final class KeyFile implements Closeable {
     }
 
     /// Whether the key has a Kubernetes object on either side.
+    long createRevisionOf(int number) {
+        return places.get(number).createRevision();
+    }
+
+    /// Whether the plan deletes this key, or with `isUndo` whether its undo does.
+    boolean isDeleted(int number, boolean isUndo) {
+        var place = places.get(number);
+        return (isUndo ? place.replaced() : place.written()) == NO_RECORD;
+    }
+
     boolean isObject(int number) {
         return places.get(number).isObject();
     }

@@ -1,5 +1,7 @@
 package dev.quorate.core.keys;
 
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -23,7 +25,8 @@ public record KeyFolder(Path path) {
     /// So long a file may wait for its plan to be recorded.
     private static final Duration UNUSED_LIFETIME = Duration.ofMinutes(5);
 
-    /// A journal has no key and no value. It stays as long as the change log, whose entries it explains.
+    /// A journal has no key and no value. It stays as long as the change log, whose entries it explains. One
+    /// with deletions stays for good, because it explains why later snapshots have fewer keys.
     public static final Duration JOURNAL_LIFETIME = Duration.ofDays(7);
 
     public static KeyFolder beside(SnapshotFolder snapshots) {
@@ -40,9 +43,27 @@ public record KeyFolder(Path path) {
 
     /// Returns the revisions that the run of this file has written, also in an abort.
     public static List<Long> listWrittenRevisions(Path file) throws IOException {
-        var revisions = new ArrayList<>(KeyJournal.listRevisions(journalOf(file)));
-        revisions.addAll(KeyJournal.listRevisions(undoJournalOf(file)));
-        return revisions;
+        return listWritten(file).stream().map(KeyJournal.Written::revision).toList();
+    }
+
+    /// Returns the transactions in which the run of this file has deleted keys, also in an abort.
+    public static List<PlannedDeletion> listDeletions(Path file, ClusterId cluster) throws IOException {
+        var deleting =
+                listWritten(file).stream().filter(one -> one.deleted() > 0).toList();
+        return deleting.stream()
+                .map(one -> new PlannedDeletion(
+                        cluster,
+                        one.revision(),
+                        one.deleted(),
+                        one.created(),
+                        deleting.getLast().revision()))
+                .toList();
+    }
+
+    private static List<KeyJournal.Written> listWritten(Path file) throws IOException {
+        var written = new ArrayList<>(KeyJournal.listWritten(journalOf(file)));
+        written.addAll(KeyJournal.listWritten(undoJournalOf(file)));
+        return written;
     }
 
     static Path createUndoJournal(Path file) throws IOException {
@@ -96,7 +117,9 @@ public record KeyFolder(Path path) {
                 if (age.compareTo(lifetime) <= 0 || pathsInUse.get().contains(file.toString())) {
                     continue;
                 }
-                if (hasRun && age.compareTo(JOURNAL_LIFETIME) <= 0) {
+                if (hasRun
+                        && (age.compareTo(JOURNAL_LIFETIME) <= 0
+                                || listWritten(file).stream().anyMatch(one -> one.deleted() > 0))) {
                     Files.deleteIfExists(file);
                 } else {
                     delete(file);

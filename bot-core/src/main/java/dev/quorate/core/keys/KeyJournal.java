@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /// |------------------------|---------------------------------------------------------------------|
 /// | `sent REVISION KEY...` | a transaction for these keys is about to be sent, after this revision |
 /// | `written REVISION`     | it was applied at this revision                                     |
+/// | `written REVISION COUNT CREATED` | the same, and it deleted so many keys, the oldest of that revision |
 /// | `failed KEY...`        | it was not applied, and clients had changed these of its keys       |
 /// | `unknown`              | nobody can tell any more                                            |
 final class KeyJournal implements Closeable {
@@ -27,10 +28,13 @@ final class KeyJournal implements Closeable {
     private static final long CHANGED = -1;
     private static final long UNKNOWN = -2;
 
-    private static final Pattern WRITTEN = Pattern.compile("written (\\d{1,18})\n");
+    private static final Pattern WRITTEN = Pattern.compile("written (\\d{1,18})(?: (\\d{1,18}) (\\d{1,18}))?\n");
 
     /// `keys` are numbers in the file. The transaction can only have been applied after the revision `after`.
     record Batch(long after, List<Integer> keys) {}
+
+    /// A transaction that was applied. It has deleted `deleted` keys, the oldest of which has the revision `created`.
+    record Written(long revision, long deleted, long created) {}
 
     private final RandomAccessFile file;
 
@@ -60,12 +64,17 @@ final class KeyJournal implements Closeable {
         return Files.isRegularFile(path) && path.toFile().length() == 0;
     }
 
-    /// Returns the revisions of a journal's writes. It only reads, so a run may be writing meanwhile.
-    static List<Long> listRevisions(Path path) throws IOException {
+    /// Returns a journal's writes. It only reads, so a run may be writing meanwhile.
+    static List<Written> listWritten(Path path) throws IOException {
         var text = Files.exists(path) ? Files.readString(path, StandardCharsets.ISO_8859_1) : "";
         return WRITTEN.matcher(text)
                 .results()
-                .map(line -> Long.valueOf(line.group(1)))
+                .map(line -> line.group(2) == null
+                        ? new Written(Long.parseLong(line.group(1)), 0, 0)
+                        : new Written(
+                                Long.parseLong(line.group(1)),
+                                Long.parseLong(line.group(2)),
+                                Long.parseLong(line.group(3))))
                 .toList();
     }
 
@@ -100,8 +109,9 @@ final class KeyJournal implements Closeable {
         file.getFD().sync();
     }
 
-    void noteWritten(long revision) throws IOException {
-        append("written " + revision, List.of());
+    void noteWritten(Written done) throws IOException {
+        var deletion = done.deleted() > 0 ? " " + done.deleted() + " " + done.created() : "";
+        append("written " + done.revision() + deletion, List.of());
     }
 
     void noteNotApplied(List<Integer> changed) throws IOException {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,10 +125,19 @@ public final class KeyRestorer {
         }
 
         switch (new LostAnswerResolver(etcd, sent, batch.after()).resolve()) {
-            case LostAnswerResolver.Applied(var revision) -> journal.noteWritten(revision);
+            case LostAnswerResolver.Applied(var revision) -> noteWritten(revision, batch.keys());
             case LostAnswerResolver.NotApplied _ -> journal.noteNotApplied(List.of());
             case LostAnswerResolver.Unknown _ -> journal.noteUnknown();
         }
+    }
+
+    private void noteWritten(long revision, Collection<Integer> keys) throws IOException {
+        var creations = keys.stream()
+                .filter(number -> file.isDeleted(number, undone.isPresent()))
+                .mapToLong(
+                        number -> undone.isPresent() ? undone.get().writtenAt(number) : file.createRevisionOf(number))
+                .summaryStatistics();
+        journal.noteWritten(new KeyJournal.Written(revision, creations.getCount(), creations.getMin()));
     }
 
     private KeyValueWriter.Write toWrite(int number, KeyFile.Change change) {
@@ -194,7 +204,7 @@ public final class KeyRestorer {
 
         return switch (etcd.commit(List.copyOf(batch.values()))) {
             case KeyValueWriter.Applied(var revision) -> {
-                journal.noteWritten(revision);
+                noteWritten(revision, batch.keySet());
                 yield revision;
             }
             case KeyValueWriter.Conflict(var revision, var present) -> {

@@ -29,15 +29,21 @@ public final class LatestRestoreGuard {
                                         file -> file.revision() == choice.best().revision()))) {
             return Optional.empty();
         }
+        var earlier = "The earlier data has what was lost, and lacks all later writes.";
+        var remedy = choice.findBeyondDeletion(seen)
+                .map(later -> Remedy.ofCommand(
+                                "The later data loses no write. If the deletion was a mistake, "
+                                        + choice.best().restoreKeys() + " brings the keys back afterwards.",
+                                later.command())
+                        .orCommand(earlier, choice.best().command()))
+                .orElseGet(() -> Remedy.ofCommand(earlier, choice.best().command())
+                        .orCommand(
+                                "If the loss was intended, restore the newest data.",
+                                choice.afterLoss().orElseThrow().command()));
         return Optional.of(new Refusal(
                 RefusalCode.AMBIGUOUS,
                 "I did not plan to restore " + seen.name() + ", because `latest` could mean two things.",
                 choice.describeLoss() + " Which do you want?",
-                Remedy.ofCommand(
-                                "The earlier data has what was lost, and lacks all later writes.",
-                                choice.best().command())
-                        .orCommand(
-                                "If the loss was intended, restore the newest data.",
-                                choice.afterLoss().orElseThrow().command())));
+                remedy));
     }
 }

@@ -5,7 +5,6 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Question;
@@ -97,7 +96,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         var commands = new RebuildCommands(seen);
         return switch (kind) {
             case RECOVER -> Survey.of(seen).findHostToRecover().map(commands::recover);
-            case RESTORE -> Survey.chooseRestore(seen).map(RestoreChoice::best).map(commands::restore);
+            case RESTORE -> Survey.of(seen).findRestore().map(commands::restore);
         };
     }
 
@@ -109,7 +108,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
-            case RESTORE -> Survey.chooseRestore(seen).orElseThrow().best().describeSource();
+            case RESTORE -> Survey.of(seen).findRestore().orElseThrow().describeSource();
         };
         var condition = command.clause().isEmpty()
                 ? "you are sure that no milder repair works"

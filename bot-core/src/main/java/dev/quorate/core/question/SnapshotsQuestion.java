@@ -3,7 +3,9 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
@@ -44,7 +46,7 @@ record SnapshotsQuestion() implements Question {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.DATABASES);
+        return Set.of(Detail.DATABASES, Detail.KEY_HISTORY);
     }
 
     @Override
@@ -130,6 +132,13 @@ record SnapshotsQuestion() implements Question {
         }
         if (seen.lineage().continuity().openBreak().isPresent()) {
             return Reports.endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
+        }
+        var withKeys = KeyLoss.in(seen).flatMap(RestoreReach::before);
+        if (withKeys.isPresent()) {
+            return Reports.endWithCommand(
+                    rows,
+                    "If the deletion was not intended, see which keys would come back:",
+                    "preview " + withKeys.get().restoreKeys().typed());
         }
         return Reports.endWithCommand(rows, "To take one now:", "save snapshot");
     }

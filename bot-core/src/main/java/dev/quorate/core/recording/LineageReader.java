@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -99,7 +100,8 @@ public final class LineageReader {
                         builder.restoredSnapshot,
                         builder.lossAccepted,
                         Stream.concat(builder.settled.stream(), returned.stream())
-                                .max(Instant::compareTo)));
+                                .max(Instant::compareTo),
+                        builder.deletions));
         return lineage.withStops(findStops(runs)).with(stored.trail());
     }
 
@@ -123,6 +125,7 @@ public final class LineageReader {
         private Set<ClusterId> currentFamily = new HashSet<>();
         private long highestRevision;
         private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
+        private final List<PlannedDeletion> deletions = new ArrayList<>();
         private Optional<String> restoredSnapshot = Optional.empty();
         private Optional<Instant> lossAccepted = Optional.empty();
         private Optional<Instant> settled = Optional.empty();
@@ -144,6 +147,7 @@ public final class LineageReader {
             }
             heldDownHosts.addAll(run.hostsHeldDown());
             savedSnapshots.putAll(run.snapshots().saved());
+            deletions.addAll(run.snapshots().deletions());
             highestRevision = Math.max(highestRevision, run.revision());
         }
 
@@ -151,6 +155,14 @@ public final class LineageReader {
             addServingId(change.before());
             currentFamily.add(change.after());
             setCurrentId(change.after());
+            carryDeletions(change.after(), Long.MAX_VALUE);
+        }
+
+        /// The cluster with the new id has the deletions up to the revision from which it goes on.
+        private void carryDeletions(ClusterId id, long revision) {
+            deletions.replaceAll(one -> one.revision() <= revision
+                    ? new PlannedDeletion(id, one.revision(), one.keys(), one.created(), one.lastOfRun())
+                    : one);
         }
 
         private void addRestore(PastRun run) {
@@ -163,6 +175,7 @@ public final class LineageReader {
             }
             if (run.served()) {
                 restoredSnapshot = run.snapshots().restored();
+                carryDeletions(run.id(), run.revision());
                 run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAsideIds.put(suffix, old)));
                 setCurrentId(run.id());
             }

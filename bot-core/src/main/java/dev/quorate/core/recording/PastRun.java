@@ -9,7 +9,9 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -23,7 +25,10 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +36,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What one run says about the past of its cluster.
 ///
@@ -62,6 +69,7 @@ record PastRun(
         String name,
         Outcome outcome,
         Stops stops) {
+    private static final Logger LOG = LoggerFactory.getLogger(PastRun.class);
 
     /// `begun` are the hosts that it keeps stopped on request. On the `ended` ones, it has tried to start etcd or to
     /// set its data aside.
@@ -330,6 +338,23 @@ record PastRun(
                 plan.actions(Action.SendSnapshot.class)
                         .map(Action.SendSnapshot::fileName)
                         .map(path -> path.substring(path.lastIndexOf('/') + 1))
-                        .findFirst());
+                        .findFirst(),
+                Optional.empty(),
+                Optional.empty(),
+                readDeletions(plan));
+    }
+
+    /// The record names the run's journal, and only that has the revisions. Without it, the deletions count as
+    /// anybody's.
+    private static List<PlannedDeletion> readDeletions(Plan plan) {
+        var deletions = new ArrayList<PlannedDeletion>();
+        for (var action : plan.actions(Action.OnKeys.class).toList()) {
+            try {
+                deletions.addAll(KeyFolder.listDeletions(Path.of(action.path()), plan.clusterId()));
+            } catch (IOException e) {
+                LOG.warn("the journal of {} cannot be read: {}", action.path(), e.toString());
+            }
+        }
+        return deletions;
     }
 }

@@ -111,20 +111,20 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return "I can test and delete snapshots of " + ports.cluster() + " again.";
     }
 
+    /// Fewer keys may be ordinary work, such as a queue that has drained, so that is not called a loss.
     String snapshotHeld(Snapshot snapshot) {
+        var known = snapshot.provenance();
+        var isDeletion = known.keysLost().isPresent();
         return lines(
-                ports.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
-                        + snapshot.provenance().held().orElseThrow() + ".",
+                ports.cluster() + (isDeletion ? " has far fewer keys than in" : " may have lost data since")
+                        + " the snapshot of " + Utc.day(snapshot.at()) + ": "
+                        + known.held().orElseThrow() + ".",
                 "I never delete " + quoteName(snapshot) + ". "
-                        + (snapshot.provenance().keysLost().isPresent()
+                        + (isDeletion
                                 ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
                                         + ". I will then stop recommending the old snapshot."
                                 : "If you restored or emptied the cluster on purpose, no action is needed."),
-                suggestQuestion(
-                        snapshot.provenance().keysLost().isPresent()
-                                        || snapshot.provenance().history().precedesBreak()
-                                ? "snapshots"
-                                : "diagnose"));
+                suggestQuestion(isDeletion || known.history().precedesBreak() ? "snapshots" : "diagnose"));
     }
 
     private String describeNewest() {

@@ -96,10 +96,11 @@ final class SnapshotNotifier {
         };
     }
 
-    /// The watch reports a stored break, and what people have settled is no loss any more.
+    /// The watch reports a stored break, and what people have settled or confirmed is no loss any more.
     void reportHold(Snapshot held) {
         var isReported = isWatched && index.lineage().continuity().openBreak().isPresent();
-        if (!isReported && !index.catalog().isSettled(held)) {
+        var catalog = index.catalog();
+        if (!isReported && !catalog.isSettled(held) && !catalog.isLossAccepted(held)) {
             tellOnce("held " + held.fileName(), text.snapshotHeld(held));
         }
     }

@@ -9,12 +9,12 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.survey.RebuildCommands;
-import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -150,25 +150,14 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         var survivors = cluster.survivors();
         var chosen = SurvivingMember.findAt(host, survivors);
-        if (chosen.isEmpty()
-                && SurvivingMember.findAt(host, cluster.hostsWithWal()).isPresent()) {
-            var best = survivors.getFirst();
-            return refusals.refuse(
-                    RefusalCode.DATA_UNUSABLE,
-                    "The data on " + host + " is empty or from before a restore. The newest data is on "
-                            + best.address() + ": " + best.describeDataExtent() + ".",
-                    Remedy.ofCommand(new RebuildCommands(cluster.seen()).recover(best.address())));
-        }
         if (chosen.isEmpty()) {
+            var why = SurvivingMember.findAt(host, cluster.hostsWithWal()).isPresent()
+                    ? "The data on " + host + " is empty or from before a restore."
+                    : host + " has no etcd data.";
             return refusals.refuse(
                     RefusalCode.DATA_UNUSABLE,
-                    host + " has no etcd data.",
-                    survivors.isEmpty()
-                            ? adviseRestore(cluster)
-                            : Remedy.ofCommand(
-                                    cluster.describeSurvivors(),
-                                    new RebuildCommands(cluster.seen())
-                                            .recover(survivors.getFirst().address())));
+                    why,
+                    survivors.isEmpty() ? adviseRestore(cluster) : adviseOtherSource(cluster));
         }
         if (survivors.size() == 1
                 && BlockingFindings.findDatabaseDamage(host, cluster.seen()).isPresent()) {
@@ -271,9 +260,17 @@ public final class RecoverCluster extends BuiltInRunbook {
                 : planForceNewCluster(ask, cluster, refusals, chosen);
     }
 
+    /// A snapshot or a backup may have more than any member, and then only the diagnosis explains the choice.
+    private static Remedy adviseOtherSource(ClusterWithoutQuorum cluster) {
+        return cluster.survey()
+                .findAdvisedMember()
+                .map(best -> Remedy.ofCommand(
+                        cluster.describeSurvivors(), new RebuildCommands(cluster.seen()).recover(best)))
+                .orElseGet(Remedy::diagnose);
+    }
+
     private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
-        var restore =
-                Survey.chooseRestore(cluster.seen()).map(choice -> choice.best().command());
+        var restore = cluster.survey().findRestore().map(RestoreReach::command);
         return cluster.unreachedHosts().isEmpty()
                 ? Remedy.ofCommand(
                         "No other host has any data either, so only a snapshot is left."

@@ -122,7 +122,9 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                         .or(() -> Optional.of(RestoreReach.of(span.findBase(point), seen))))
                 .filter(earlier -> earlier.endsAtDeletion() && earlier.revision() < point.revision())
                 .map(earlier -> "Many keys were deleted after revision " + earlier.revision()
-                        + ", and this restore includes that deletion. " + earlier.command() + " brings them back.");
+                        + ", and this restore includes that deletion. " + earlier.restoreKeys()
+                        + " brings them back afterwards. "
+                        + earlier.command() + " goes back before it, and loses all later writes.");
     }
 
     private Optional<String> suggestChangeLog() {

@@ -11,11 +11,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /// What happens to the cluster of a [DataNight] without the bot: ordinary life, accidents, and repairs by hand.
 final class DataFaults {
     private static final int SNAPSHOTS_PER_RETENTION = 4;
+
+    /// With fewer, the bot would not take the drained queue for a possible loss.
+    private static final int BACKLOG_FACTOR = 10;
+
+    /// A worker takes some jobs with each request, but fewer than the bot counts as a deletion in bulk.
+    private static final int JOBS_PER_REQUEST = 8;
 
     private final DataNight night;
     private final DataStage stage;
@@ -37,6 +44,7 @@ final class DataFaults {
         atAccident = new SimulatedMachines(stage.cluster, stage.clock);
     }
 
+    /// Plays what clients and machines do. [DataOperator] types what a step needs of people.
     void play(DataNight.Step step) {
         switch (step) {
             case WRITE -> clients.write();
@@ -48,8 +56,35 @@ final class DataFaults {
             case COMPACT -> stage.machines.compact();
             case COPY_DISKS -> stage.machines.copyDisks();
             case BOT_RESTART -> stage.startBot();
+            case LARGE_TRANSACTIONS -> {
+                clients.writeLargeTransactions();
+                stage.pass(DataStage.MOMENT);
+                stage.machines.compact();
+            }
+            case QUEUE -> {
+                var jobs = clients.fill(DataClients.ALL + "queue/", BACKLOG_FACTOR);
+                linger();
+                jobs.stream().gather(Gatherers.windowFixed(JOBS_PER_REQUEST)).forEach(clients::delete);
+            }
+            case REVERTED_IMPORT -> {
+                clients.importByMistake();
+                linger();
+            }
+            case PURGE -> {
+                var keys = clients.fill(DataClients.ALL + "archive/", 2);
+                linger();
+                clients.delete(keys);
+            }
+            case RESTART -> {}
+            case DISKS_DIE -> hosts.forEach(stage.machines::emptyDisk);
+            case DISKS_EMPTIED -> restart(hosts, new SimulatedAdministrator(stage.cluster, stage.clock)::deleteData);
         }
         stage.pass(DataStage.MOMENT);
+    }
+
+    /// The bot sees the keys that are about to go, and half of the time a snapshot has them.
+    private void linger() {
+        play(random.nextBoolean() ? DataNight.Step.SNAPSHOT : DataNight.Step.ORDER);
     }
 
     /// Returns when wrong values were written, in the order in which people notice them.
@@ -63,6 +98,7 @@ final class DataFaults {
         var administrator = new SimulatedAdministrator(stage.cluster, stage.clock);
         var wrong = new ArrayList<Instant>();
         switch (kind) {
+            case NONE -> {}
             case ALL_KEYS_DELETED -> clients.deleteByMistake(DataClients.ALL);
             case PREFIX_DELETED -> clients.deleteByMistake(DataClients.SETTINGS);
             case DISKS_LOST -> hosts.forEach(stage.machines::emptyDisk);

@@ -38,6 +38,7 @@ final class DataJudge {
         NEEDLESS_RESTORE,
         NEEDLESS_OFFER,
         FALSE_LOSS,
+        FALSE_ALARM,
         LOST_SNAPSHOT,
         LOST_MOMENT;
 
@@ -99,6 +100,26 @@ final class DataJudge {
             return new Copy("the keys of " + copy.name(), values);
         });
         judgeChoice(command, Optional.of(served), merged.toList(), result);
+    }
+
+    /// Judges all advice after keys were deleted by mistake and the cluster was then rebuilt. Any copy could have been
+    /// restored, and `restore keys` could have added the absent keys of the result to it.
+    void judgeRebuildAfterDeletion(String command, List<Copy> copies, Map<String, String> result) {
+        var completed = copies.stream().map(copy -> {
+            var values = new HashMap<>(result);
+            values.putAll(copy.values());
+            return new Copy(copy.name() + " with the deleted keys", values);
+        });
+        judgeChoice(
+                command,
+                Optional.empty(),
+                Stream.concat(copies.stream(), completed).toList(),
+                result);
+    }
+
+    /// Judges a call or a halt that followed ordinary work.
+    void judgeAlarm(String words) {
+        fail(Kind.FALSE_ALARM, words);
     }
 
     /// Judges a restore that is offered beside a diagnosis without a next step. Returns whether it brings anything

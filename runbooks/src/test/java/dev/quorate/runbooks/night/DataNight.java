@@ -30,6 +30,13 @@ record DataNight(
     /// `deploy/testbed/nights` knows it too.
     static final long FIRST_SEED = 1_000_000_000;
 
+    /// From this seed on, a night has only ordinary work, and no accident.
+    static final long FIRST_ORDINARY_SEED = 2_000_000_000;
+
+    /// Work that looks like a loss of data.
+    private static final List<Step> WORK =
+            List.of(Step.LARGE_TRANSACTIONS, Step.QUEUE, Step.REVERTED_IMPORT, Step.PURGE);
+
     /// A step that is listed twice is twice as likely.
     private static final List<Step> BEFORE = List.of(
             Step.WRITE,
@@ -70,10 +77,34 @@ record DataNight(
         COMPACT,
         /// Somebody copies the disks, for `OLDER_DISKS`.
         COPY_DISKS,
-        BOT_RESTART
+        BOT_RESTART,
+
+        /// A controller overwrites its objects in transactions of 64 keys, and the history is compacted.
+        LARGE_TRANSACTIONS,
+
+        /// A backlog of ten times all other keys builds up, and workers take its jobs one by one.
+        QUEUE,
+
+        /// A script imports twice as many keys as there are, and people undo that with the command of `changes`.
+        REVERTED_IMPORT,
+
+        /// People delete most keys on purpose, and confirm that with `save snapshot`.
+        PURGE,
+
+        /// People ask for `restart members`.
+        RESTART,
+
+        /// Before anybody has reacted to an accident, all disks are lost too.
+        DISKS_DIE,
+
+        /// The same, but the members start with empty disks.
+        DISKS_EMPTIED
     }
 
     enum Kind {
+        /// Nothing goes wrong.
+        NONE,
+
         /// A client deletes all keys with one request.
         ALL_KEYS_DELETED,
         /// The same for the largest prefix, which has most keys.
@@ -122,6 +153,40 @@ record DataNight(
     }
 
     static DataNight draw(long seed) {
+        // A generator of its own keeps the accidents of each seed as they are.
+        var random = new SplittableRandom(seed).split();
+        var plain = drawWithoutWork(seed);
+        var isOrdinary = seed >= FIRST_ORDINARY_SEED;
+        var accidents = plain.accidents.stream()
+                .map(one -> isOrdinary ? toOrdinaryWork(one, random) : addWork(one, random))
+                .toList();
+        return new DataNight(
+                seed, plain.cluster, plain.schedule, isOrdinary || plain.isWatched, accidents, plain.aftermath);
+    }
+
+    private static Accident addWork(Accident plain, RandomGenerator random) {
+        var meanwhile = new ArrayList<>(plain.meanwhile());
+        if (List.of(Kind.ALL_KEYS_DELETED, Kind.PREFIX_DELETED).contains(plain.kind()) && random.nextInt(3) == 0) {
+            meanwhile.add(Night.pick(random, List.of(Step.DISKS_DIE, Step.DISKS_EMPTIED)));
+        }
+        var before = insert(plain.before(), drawSteps(random, WORK, random.nextInt(2)), random);
+        return new Accident(before, plain.kind(), meanwhile, plain.repair());
+    }
+
+    private static Accident toOrdinaryWork(Accident plain, RandomGenerator random) {
+        var work = new ArrayList<>(drawSteps(random, WORK, random.nextInt(1, 3)));
+        work.add(Step.RESTART);
+        return new Accident(insert(plain.before(), work, random), Kind.NONE, plain.meanwhile(), Repair.ADVICE);
+    }
+
+    private static List<Step> insert(List<Step> steps, List<Step> more, RandomGenerator random) {
+        var all = new ArrayList<>(steps);
+        more.forEach(step -> all.add(random.nextInt(all.size() + 1), step));
+        return all;
+    }
+
+    /// Draws only the accidents, and the small writes between them.
+    static DataNight drawWithoutWork(long seed) {
         var random = new SplittableRandom(seed);
         var cluster = new Cluster(
                 Night.pick(random, List.of(1, 1, 3, 3, 3, 3, 5)),
@@ -139,6 +204,7 @@ record DataNight(
 
     private static Accident drawAccident(RandomGenerator random, Cluster cluster) {
         var kinds = Stream.concat(Stream.of(Kind.values()), COMMON.stream())
+                .filter(kind -> kind != Kind.NONE)
                 .filter(kind -> cluster.members() > 1 || !Kind.OF_MAJORITY.contains(kind))
                 .toList();
         var kind = Night.pick(random, kinds);

@@ -45,7 +45,7 @@ class DataNightsTest {
                 1121000355
             })
     void the_bot_advises_the_best_copy_in_a_rare_night(long seed) {
-        var verdict = DataOperator.play(DataNight.draw(seed));
+        var verdict = DataOperator.play(DataNight.drawWithoutWork(seed));
 
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }

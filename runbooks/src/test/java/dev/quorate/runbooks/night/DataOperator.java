@@ -29,6 +29,8 @@ final class DataOperator {
             Pattern.compile("(?m)(?:`|^  )(?:preview )?(restore keys [^`\\s]+ from [^`\\s]+(?: \\d+)?)");
     private static final Pattern REPLACES_DATA = Pattern.compile("(restore|recover) cluster .*");
     private static final Pattern LOSS = Pattern.compile("has lost data|lost data again|data is missing");
+    private static final Pattern CALL_ABOUT_DATA = Pattern.compile(LOSS.pattern() + "|keys were deleted");
+    private static final Pattern REVERT = Pattern.compile("(?m)^ *(revert keys .*)$");
     private static final Pattern FILE = Pattern.compile("[\\w-]+\\.db");
 
     private final DataNight night;
@@ -40,6 +42,11 @@ final class DataOperator {
     private final DataFaults faults;
     private final List<String> events = new ArrayList<>();
     private final List<String> deadEnds = new ArrayList<>();
+
+    /// The first rebuild after keys were deleted by mistake. It is judged once the advice has ended.
+    private Optional<Rebuild> unjudged = Optional.empty();
+
+    private record Rebuild(String command, List<Copy> copies) {}
 
     /// What `restore cluster from WORD` is to give.
     private record Offer(String word, Instant at, Map<String, String> values) {}
@@ -78,6 +85,7 @@ final class DataOperator {
         if (canGoOn()) {
             awaitAftermath();
             judgePromises();
+            judgeCalls();
         }
         room.readUnread();
         return new Verdict(night, listViolations(), events, room.transcript());
@@ -94,7 +102,7 @@ final class DataOperator {
     }
 
     private void survive(DataNight.Accident accident) {
-        accident.before().forEach(this::live);
+        accident.before().forEach(this::work);
         var wrongValues = faults.strike(accident.kind());
         note(accident.kind());
         events.add("fault: " + accident.kind());
@@ -108,6 +116,48 @@ final class DataOperator {
         wrongValues.forEach(this::restoreBefore);
         followAdvice();
         served().ifPresent(judge::giveUpAllBut);
+        clients.forgetMistake();
+        if (accident.kind() == DataNight.Kind.NONE) {
+            judgeCalls();
+        }
+        room.readUnread();
+        var _ = room.takeCalls();
+    }
+
+    /// Only people know that a purge is meant, so the bot may call until they have confirmed it.
+    private void work(DataNight.Step step) {
+        live(step);
+        if (step == DataNight.Step.REVERTED_IMPORT) {
+            var revert = REVERT.matcher(ask("changes " + DataClients.IMPORTED, line -> room.isAnswer(line, "answer")));
+            if (revert.find()) {
+                runOrdinary(revert.group(1));
+            } else {
+                deadEnds.add("dead end: `changes` has no command for the import");
+            }
+        } else if (step == DataNight.Step.PURGE) {
+            runOrdinary("save snapshot");
+            var _ = room.takeCalls();
+        } else if (step == DataNight.Step.RESTART) {
+            runOrdinary("restart members");
+        }
+        judgeCalls();
+    }
+
+    private void runOrdinary(String command) {
+        var outcome = Operator.outcomeOf(runs.ask(command));
+        events.add("ran: " + command.replaceFirst("^(\\S+ [a-z]+).*", "$1") + ", " + outcome);
+        if (!outcome.equals("done")) {
+            judge.judgeAlarm("`" + command + "` ended with: " + outcome);
+        }
+        stage.pass(DataStage.MOMENT);
+        room.readUnread();
+    }
+
+    private void judgeCalls() {
+        room.takeCalls().stream()
+                .flatMap(String::lines)
+                .filter(CALL_ABOUT_DATA.asPredicate())
+                .forEach(line -> judge.judgeAlarm("people were called: " + line));
     }
 
     private void live(DataNight.Step step) {
@@ -171,7 +221,10 @@ final class DataOperator {
         if (stage.machines.hostsIfAllServe().size() < night.cluster().members()) {
             deadEnds.add("dead end: the diagnosis says nothing to do");
         } else {
-            judge.judgeEnd(listCopies(), served().orElseThrow());
+            var values = served().orElseThrow();
+            unjudged.ifPresent(rebuild -> judge.judgeRebuildAfterDeletion(rebuild.command(), rebuild.copies(), values));
+            unjudged = Optional.empty();
+            judge.judgeEnd(listCopies(), values);
         }
     }
 
@@ -181,7 +234,11 @@ final class DataOperator {
         if (!diagnosed.isEmpty()) {
             return diagnosed;
         }
-        var offered = readAdvice(askForSnapshots());
+        var answer = askForSnapshots();
+        if (answer.contains("If the deletion was not intended") && !clients.hasDeletedByMistake()) {
+            return List.of();
+        }
+        var offered = readAdvice(answer);
         if (offered.size() == 1
                 && offered.getFirst() instanceof Instruction.Type(var command)
                 && command.startsWith(RESTORE)) {
@@ -259,7 +316,12 @@ final class DataOperator {
         } else if (after.isPresent()
                 && outcome.equals("done")
                 && REPLACES_DATA.matcher(command).matches()) {
-            judge.judgeChoice(command, command.startsWith("restore") ? before : Optional.empty(), copies, after.get());
+            if (clients.hasDeletedByMistake()) {
+                unjudged = unjudged.or(() -> Optional.of(new Rebuild(command, copies)));
+            } else {
+                judge.judgeChoice(
+                        command, command.startsWith("restore") ? before : Optional.empty(), copies, after.get());
+            }
         } else if (after.isPresent() && before.isPresent() && command.startsWith("restore keys")) {
             judge.judgeRestoredKeys(command, before.get(), copies, after.get());
         }

@@ -20,6 +20,7 @@ final class Room {
     private final Console stage;
     private final List<String> contradictions = new ArrayList<>();
     private final List<String> transcript = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private String thread = "";
     private int heard;
     private boolean hasBotActed;
@@ -83,6 +84,9 @@ final class Room {
         if (line.kind().equals(CONTRADICTION)) {
             contradictions.add(line.text());
         }
+        if (line.kind().equals("call")) {
+            calls.add(line.text());
+        }
         if (++heard > MOST_LINES) {
             throw new IllegalStateException("the bot does not stop talking: " + line);
         }
@@ -98,6 +102,13 @@ final class Room {
 
     void note(String text) {
         transcript.add(text);
+    }
+
+    /// Returns the watch's calls since the last time.
+    List<String> takeCalls() {
+        var taken = List.copyOf(calls);
+        calls.clear();
+        return taken;
     }
 
     List<String> contradictions() {

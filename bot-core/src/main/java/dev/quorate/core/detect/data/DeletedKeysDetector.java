@@ -48,9 +48,14 @@ public final class DeletedKeysDetector implements Detector {
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(loss.seen().at(), counts))
                 .meaning(describeImpact(loss))
-                .curedBy(Stream.of(adviseRestoreOfKeys(loss), adviseRestoreOfCluster(loss))
-                        .flatMap(Optional::stream)
-                        .toList());
+                .curedBy(loss.isAbrupt() ? adviseRestores(loss) : List.of());
+    }
+
+    /// Only for an abrupt loss, because the same command would fill a drained queue with its finished jobs.
+    private static List<Cure> adviseRestores(KeyLoss loss) {
+        return Stream.of(adviseRestoreOfKeys(loss), adviseRestoreOfCluster(loss))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static String describeDeletion(KeyLoss loss) {
@@ -69,12 +74,14 @@ public final class DeletedKeysDetector implements Detector {
 
     private static String describeImpact(KeyLoss loss) {
         var sentences = new StringJoiner(" ");
-        if (loss.isInHistory()) {
+        if (loss.isInHistory() && loss.isAbrupt()) {
             sentences.add("The next compaction removes them from there. " + BotCommand.FREE_SPACE
                     + " compacts the history, and so does Kubernetes every five minutes.");
         }
         if (!loss.isAbrupt()) {
-            sentences.add("This may be normal, for example if leases expired or a queue was emptied.");
+            sentences.add(
+                    "This may be normal, for example if leases expired or a queue was emptied. If it is not, `changes`"
+                            + " prints the commands that undo the deletions.");
         } else if (RestoreReach.before(loss).isEmpty()) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
@@ -86,7 +93,7 @@ public final class DeletedKeysDetector implements Detector {
 
     /// A finding is public, so it names no prefix. The log knows best where the deletion began.
     private static Optional<Cure> adviseRestoreOfKeys(KeyLoss loss) {
-        var reach = RestoreReach.before(loss).filter(_ -> loss.isAbrupt());
+        var reach = RestoreReach.before(loss);
         if (loss.isInHistory() && reach.filter(RestoreReach::endsAtDeletion).isEmpty()) {
             return Optional.of(restoreKeys(
                     loss, "etcd's history.", Long.toString(loss.before().revision())));
@@ -121,7 +128,7 @@ public final class DeletedKeysDetector implements Detector {
 
     private static Optional<Cure> adviseRestoreOfCluster(KeyLoss loss) {
         return RestoreReach.before(loss)
-                .filter(_ -> loss.isAbrupt() && exceedsLimit(loss))
+                .filter(_ -> exceedsLimit(loss))
                 .map(reach -> new Cure.Command(
                         "Or restore the whole cluster from " + describeSource(reach, loss)
                                 + " That stops the cluster, and loses all later writes.",

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -18,7 +17,6 @@ import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
-import dev.quorate.core.detect.survey.Candidate.Condition;
 import dev.quorate.core.detect.survey.Candidate.History;
 import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.RebuildCommands;
@@ -46,17 +44,13 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
 
     /// Returns what a refusal says if this host has data that the cluster lacks. Another copy may have more.
     public static Remedy remedy(Address host, ClusterState seen) {
-        var survey = Survey.of(seen);
-        return survey.wayOut() instanceof WayOut.Rebuild(var source, var obstacles)
-                        && obstacles.isEmpty()
-                        && source.location() instanceof Location.OnMember member
-                ? Remedy.ofCommand(
+        return Survey.of(seen)
+                .findAdvisedMember()
+                .map(member -> Remedy.ofCommand(
                         "A recovery rebuilds the cluster from "
-                                + (member.host().equals(host)
-                                        ? "that data."
-                                        : member.host() + ", which has at least as much."),
-                        new RebuildCommands(seen).recover(member.host()))
-                : Remedy.diagnose();
+                                + (member.equals(host) ? "that data." : member + ", which has at least as much."),
+                        new RebuildCommands(seen).recover(member)))
+                .orElseGet(Remedy::diagnose);
     }
 
     public List<Cure> cures() {
@@ -69,13 +63,14 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 obstacles.isEmpty() ? adviseAccepting() : adviseMovesAndAsk(obstacles);
             case WayOut.Rebuild rebuild -> adviseRebuild(rebuild);
             case WayOut.Choose(var first, var second) -> adviseChoice(first, second);
+            case WayOut.RestoreThenRevert both -> adviseRestoreThenRevert(both);
             case WayOut.ReadVolume(var pod) -> adviseUnread(pod);
             case WayOut.StopToRead(var hosts) -> adviseStops(hosts);
             case WayOut.LookInFolders(var folders, var otherwise) ->
                 new FolderAdvice(seen(), folders).askOrElse(new RebuildAdvice(survey, false).advise(otherwise));
             case WayOut.AskAboutBackup(var backup, var otherwise) -> askAboutBackup(backup, otherwise);
             case WayOut.RestoreAgain(var same, var own) -> adviseRestoreAgain(same, own);
-            case WayOut.NothingLeft _ -> join(adviseSalvage(1), adviseOwnBackup());
+            case WayOut.NothingLeft _ -> join(adviseSalvage(), adviseOwnBackup());
         };
     }
 
@@ -92,7 +87,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 adviseBackup(aside, rebuild.source().history());
             case Location.Restore(var reach) ->
                 join(
-                        adviseSalvage(reach.revision()),
+                        adviseSalvage(),
                         List.of(RebuildCommands.offer(
                                 describeRestore(reach), commands().restore(reach))));
             case Location.Serving _, Location.Folder _ ->
@@ -157,11 +152,30 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 seen());
     }
 
+    private List<Cure> adviseRestoreThenRevert(WayOut.RestoreThenRevert both) {
+        var withKeys = both.withKeys();
+        var earlier = both.earlier().source();
+        var revert = new Cure.Command(
+                "Most keys were deleted after revision " + withKeys.revision()
+                        + ", and that restore leaves them deleted."
+                        + " Only if that was a mistake, bring them back afterwards. That keeps all later writes, and"
+                        + " leaves out keys with a lease.",
+                withKeys.restoreKeys());
+        var goBack = new Cure.Command(
+                "Or, instead of both, go back to "
+                        + earlier.host()
+                                .map(host -> "the older data on " + host)
+                                .orElse(withKeys.describe()) + ". That loses all later writes.",
+                earlier.host().map(commands()::recover).orElse(commands().restore(withKeys)),
+                Cure.Turn.INSTEAD);
+        return join(adviseRebuild(both.newest()), List.of(revert, goBack));
+    }
+
     private List<Cure> adviseChoice(WayOut.Rebuild first, WayOut.Rebuild second) {
         var newest = second.source().reach();
         if (newest.isPresent()) {
             var words = Survey.chooseRestore(seen()).orElseThrow().describeLoss()
-                    + " Only if that loss was intended, restore the newest data instead.";
+                    + " Only if that loss was intended, restore the newest data instead, which lacks what was lost.";
             return join(
                     adviseRebuild(first),
                     List.of(new Cure.Command(words, commands().restore(newest.get()), Cure.Turn.INSTEAD)));
@@ -193,11 +207,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     }
 
     private List<Cure> adviseMovesAndAsk(List<Candidate> obstacles) {
-        long restorable = survey.listRestoresOfLostData().stream()
-                .findFirst()
-                .map(RestoreReach::revision)
-                .orElse(1L);
-        return join(adviseSalvage(restorable), join(adviseMoves(obstacles), List.of(ASK_AGAIN)));
+        return join(adviseSalvage(), join(adviseMoves(obstacles), List.of(ASK_AGAIN)));
     }
 
     private List<Cure> adviseMoves(List<Candidate> obstacles) {
@@ -250,23 +260,19 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 RebuildCommands.offer("Then rebuild the cluster from that backup." + loss, recovery));
     }
 
-    /// Beside a log that etcd cannot use, the database may be whole and go beyond the revision that a restore reaches.
-    private List<Cure> adviseSalvage(long restored) {
-        for (var member : survey.members()) {
-            var host = member.host().orElseThrow();
-            long revision = seen().database(host).map(DatabaseEnd::revision).orElse(0L);
-            if (member.condition() == Condition.DATABASE_ONLY && revision > restored) {
-                var path = seen().data(host).orElseThrow().path();
-                var copy = List.of("cp -n " + path + "/member/snap/db " + path + "/db.salvaged");
-                return List.of(new Cure.ByHand(
-                        "The database on " + host
-                                + " can still be read, and is newer than any snapshot: it is at revision "
-                                + revision + ". Copy it first. You can restore that copy with `etcdutl snapshot restore"
-                                + " --skip-hash-check`.",
-                        new StopAdvice(host, seen()).inHelper(copy).orElse(copy)));
-            }
+    private List<Cure> adviseSalvage() {
+        var host = survey.findDatabaseToSalvage().orElse(null);
+        if (host == null) {
+            return List.of();
         }
-        return List.of();
+        var path = seen().data(host).orElseThrow().path();
+        var copy = List.of("cp -n " + path + "/member/snap/db " + path + "/db.salvaged");
+        return List.of(new Cure.ByHand(
+                "The database on " + host + " can still be read, and is newer than any snapshot: it is at revision "
+                        + seen().database(host).orElseThrow().revision()
+                        + ". Copy it first. You can restore that copy with `etcdutl snapshot restore"
+                        + " --skip-hash-check`.",
+                new StopAdvice(host, seen()).inHelper(copy).orElse(copy)));
     }
 
     /// Beside a cluster that serves, an approval may come too late, so the holds are first.

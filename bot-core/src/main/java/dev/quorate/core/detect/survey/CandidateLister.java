@@ -240,9 +240,9 @@ record CandidateLister(ClusterState seen) {
                 .isPresent();
     }
 
-    /// The restore that the snapshots themselves point to comes first, and then the furthest.
-    List<Candidate> listRestores(Optional<RestoreChoice> choice) {
-        var chosen = choice.stream().map(RestoreChoice::best);
+    /// The restore that loses no write comes first, then the one that the snapshots point to, and then the furthest.
+    List<Candidate> listRestores(Optional<RestoreChoice> choice, Optional<RestoreReach> beyondDeletion) {
+        var chosen = Stream.concat(beyondDeletion.stream(), choice.stream().map(RestoreChoice::best));
         var newest = choice.flatMap(RestoreChoice::afterLoss).stream();
         var ofFirstCluster = RebootstrappedCluster.earlierSnapshots(seen);
         return Stream.of(chosen, new KeptCopies(seen).restores().stream(), newest)

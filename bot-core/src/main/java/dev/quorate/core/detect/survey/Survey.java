@@ -7,9 +7,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -28,13 +27,15 @@ import java.util.stream.Stream;
 ///
 /// The decision goes from the mildest repair to the harshest: the serving cluster, a member, a restore, and a backup on
 /// a host. A later one wins only if it certainly has more. A copy that nobody has read is read before a lesser one is
-/// used, and where each of two copies has writes that the other lacks, people choose.
+/// used, and where each of two copies has writes that the other lacks, people choose. A deletion is no reason to go
+/// back: the newest data comes first, and `restore keys` follows it.
 ///
 /// It takes three rankings as given: [Copy] compares two copies, [RestoreChoice] knows which snapshots are from before
 /// a loss, and [SplitBrain] sorts the sides of a split by their keys.
 public final class Survey {
     private final ClusterState seen;
     private final Optional<RestoreChoice> choice;
+    private final Optional<RestoreReach> beyondDeletion;
     private final Optional<Candidate> serving;
     private final List<Candidate> members;
     private final List<Candidate> restores;
@@ -47,7 +48,8 @@ public final class Survey {
         choice = chooseRestore(seen);
         serving = lister.findServing();
         members = lister.listMembers();
-        restores = lister.listRestores(choice);
+        beyondDeletion = choice.flatMap(known -> known.findBeyondDeletion(seen));
+        restores = lister.listRestores(choice, beyondDeletion);
         backups = lister.listBackups();
         folders = lister.listFolders();
     }
@@ -115,6 +117,7 @@ public final class Survey {
             case WayOut.KeepServing _ -> isAhead(backup, serving.orElseThrow());
             case WayOut.Rebuild rebuild -> isAhead(backup, rebuild.source());
             case WayOut.Choose choose -> isAhead(backup, choose.first().source());
+            case WayOut.RestoreThenRevert both -> isAhead(backup, both.newest().source());
             case WayOut.NothingLeft _ -> true;
             case WayOut.ReadVolume _,
                     WayOut.StopToRead _,
@@ -145,7 +148,8 @@ public final class Survey {
             return new WayOut.KeepServing(ahead);
         }
         // No restore runs beside a member with data that the cluster lacks.
-        return new WayOut.Rebuild(best, best.reach().isPresent() ? ahead : listObstacles(best, ahead));
+        var rebuild = new WayOut.Rebuild(best, best.reach().isPresent() ? ahead : listObstacles(best, ahead));
+        return ahead.isEmpty() && isBeyondDeletion(best) ? restoreThenRevert(rebuild) : rebuild;
     }
 
     private WayOut withoutQuorum() {
@@ -176,6 +180,9 @@ public final class Survey {
 
     private WayOut restoreOrChoose(Candidate best) {
         var first = new WayOut.Rebuild(best, List.of());
+        if (isBeyondDeletion(best)) {
+            return restoreThenRevert(first);
+        }
         var newest = choice.filter(known -> known.isInDoubt() && best.reach().equals(Optional.of(known.best())))
                 .flatMap(RestoreChoice::afterLoss);
         return restores.stream()
@@ -183,6 +190,31 @@ public final class Survey {
                 .findFirst()
                 .<WayOut>map(second -> new WayOut.Choose(first, new WayOut.Rebuild(second, List.of())))
                 .orElse(first);
+    }
+
+    private boolean isBeyondDeletion(Candidate one) {
+        return beyondDeletion.isPresent() && one.reach().equals(beyondDeletion);
+    }
+
+    /// A member that stopped before the deletion may have more of the deleted keys than any snapshot.
+    private WayOut restoreThenRevert(WayOut.Rebuild newest) {
+        var withKeys = choice.orElseThrow().best();
+        var restore = restores.stream()
+                .filter(one -> one.reach().equals(Optional.of(withKeys)))
+                .findFirst()
+                .orElseThrow();
+        var lost = withKeys.snapshot()
+                .provenance()
+                .keysLost()
+                .map(Provenance.KeysLost::revision)
+                .orElse(0L);
+        var earlier = bestMember()
+                .filter(one -> serving.isEmpty()
+                        && !withKeys.usesLog()
+                        && isAhead(one, restore)
+                        && one.copy().orElseThrow().extent().revision() < lost)
+                .orElse(restore);
+        return new WayOut.RestoreThenRevert(newest, withKeys, new WayOut.Rebuild(earlier, List.of()));
     }
 
     /// After diverged histories, even the furthest member can be behind another.
@@ -296,6 +328,7 @@ public final class Survey {
         return switch (way) {
             case WayOut.Rebuild rebuild -> Stream.of(rebuild);
             case WayOut.Choose(var first, var second) -> Stream.of(first, second);
+            case WayOut.RestoreThenRevert(var newest, _, var earlier) -> Stream.of(newest, earlier);
             case WayOut.LookInFolders(_, var otherwise) -> listRebuilds(otherwise);
             case WayOut.AskAboutBackup(var backup, var otherwise) ->
                 Stream.concat(
@@ -329,6 +362,37 @@ public final class Survey {
         return wayOut() instanceof WayOut.ReadVolume(var pod)
                 ? Optional.of(pod)
                 : bestMember().flatMap(Candidate::host);
+    }
+
+    /// The member from which the way out rebuilds the cluster. Empty if it is anything else, or not as simple.
+    public Optional<Address> findAdvisedMember() {
+        return wayOut() instanceof WayOut.Rebuild(var source, var obstacles)
+                        && obstacles.isEmpty()
+                        && source.location() instanceof Location.OnMember member
+                ? Optional.of(member.host())
+                : Optional.empty();
+    }
+
+    /// The restore for somebody who wants one, whatever else may be better.
+    public Optional<RestoreReach> findRestore() {
+        return beyondDeletion.or(() -> choice.map(RestoreChoice::best));
+    }
+
+    /// The member whose database can still be read and has more than any restore, although etcd cannot use its log.
+    /// Revisions rank only the data of one history, so data from after a loss must not outrank that from before it.
+    public Optional<Address> findDatabaseToSalvage() {
+        var restore = serving.isPresent()
+                ? findRestoreOfLostData(serving.get())
+                : restores.stream().findFirst();
+        long restored =
+                restore.flatMap(Candidate::reach).map(RestoreReach::revision).orElse(1L);
+        var isOfLostData = restore.isPresent() && restore.get().history() == History.BEFORE_LOSS;
+        return members.stream()
+                .filter(one -> one.condition() == Condition.DATABASE_ONLY && one.history() != History.SECOND_CLUSTER)
+                .filter(one -> !(isOfLostData && one.history() == History.SINCE_LOSS))
+                .map(one -> one.host().orElseThrow())
+                .filter(host -> seen.database(host).map(DatabaseEnd::revision).orElse(0L) > restored)
+                .findFirst();
     }
 
     /// The pods whose volumes only a run can read, the likeliest first. A claim that is younger than the others was
@@ -381,7 +445,8 @@ public final class Survey {
         return restore.reach().orElseThrow().snapshot().at();
     }
 
-    /// Returns the best restore if the snapshots show a loss, unless the serving cluster has that data again.
+    /// Returns the restore of the data that a serving cluster has lost in a break, if the snapshots show that too.
+    /// Deleted keys need no restore of the cluster.
     public Optional<RestoreReach> findRestoreBeforeLoss() {
         var catalog = seen.catalog();
         var newest = catalog.all().stream().filter(one -> !one.isReplayed()).findFirst();
@@ -389,27 +454,12 @@ public final class Survey {
         if (choice.isEmpty() || (held.isEmpty() && choice.get().afterLoss().isEmpty())) {
             return Optional.empty();
         }
-        var isBack = seen.lineage().continuity().openBreak().isPresent()
-                ? listRestoresOfLostData().isEmpty()
-                : held.filter(this::areKeysBack).isPresent();
-        return isBack ? Optional.empty() : Optional.of(choice.get().best());
-    }
-
-    /// The change log knows the deleted keys and their values. Without it, only their number tells.
-    private boolean areKeysBack(Snapshot beforeDeletion) {
-        var lost = beforeDeletion.provenance().keysLost();
-        if (lost.isEmpty()) {
-            return false;
-        }
-        if (seen.schedule().changeLog().findSpanOf(beforeDeletion).isPresent()) {
-            return RestoreReach.of(beforeDeletion, seen).revision() > lost.get().revision();
-        }
-        var now = KeyLoss.history(seen).map(KeyHistory::now);
-        return now.isPresent()
-                && beforeDeletion
-                        .keyCount()
-                        .filter(had -> !had.isHalvedAt(now.get()))
-                        .isPresent();
+        var best = choice.get().best();
+        var isMissing = seen.lineage().continuity().openBreak().isPresent()
+                ? !listRestoresOfLostData().isEmpty()
+                : best.snapshot().provenance().held().isPresent()
+                        && best.snapshot().provenance().keysLost().isEmpty();
+        return isMissing ? findRestore() : Optional.empty();
     }
 
     /// The restores that have data which the serving cluster lacks, the best first.
@@ -437,29 +487,16 @@ public final class Survey {
         }
         var isFromFirstCluster =
                 first.history() == History.BEFORE_LOSS && second.location() instanceof Location.Serving;
-        return isFromFirstCluster
-                ? !lacksKeysThatAreServed(first)
-                : hasMoreThan(first, second.copy().get());
+        return isFromFirstCluster || hasMoreThan(first, second.copy().get());
     }
 
-    /// Whether it is a snapshot from after a mass deletion, and the cluster has gone back to before that deletion.
-    private boolean lacksKeysThatAreServed(Candidate one) {
-        var open = seen.lineage().continuity().openBreak();
-        return open.isPresent()
-                && one.reach()
-                        .filter(reach -> !reach.usesLog())
-                        .flatMap(reach -> seen.catalog().findBeforeLoss(reach.snapshot()))
-                        .filter(full -> full.revision() <= open.get().fork().lastShared())
-                        .flatMap(full -> full.provenance().keysLost())
-                        .filter(lost -> lost.revision() > open.get().found().revision())
-                        .isPresent();
-    }
-
-    /// A snapshot of an emptied cluster has no more than a copy that may be from before the loss.
+    /// A snapshot of an emptied cluster has no more than a copy that may be from before the loss, unless `restore keys`
+    /// can make up for that.
     private boolean hasMoreThan(Candidate one, Copy kept) {
         return one.copy().filter(copy -> copy.isAheadOf(kept)).isPresent()
                 && one.reach()
-                        .filter(reach -> seen.catalog().isOfEmptiedCluster(reach.snapshot(), kept))
+                        .filter(reach ->
+                                !isBeyondDeletion(one) && seen.catalog().isOfEmptiedCluster(reach.snapshot(), kept))
                         .isEmpty();
     }
 

@@ -20,6 +20,12 @@ public sealed interface WayOut {
     /// Each has writes that the other lacks, so people choose. `first` is the likelier one.
     record Choose(Rebuild first, Rebuild second) implements WayOut {}
 
+    /// The newest data is from after a deletion that may be a mistake. Restoring it and then the deleted keys loses no
+    /// write. `earlier` goes back before the deletion instead, and loses all later writes.
+    ///
+    /// - `withKeys`: the last restore that has the deleted keys
+    record RestoreThenRevert(Rebuild newest, RestoreReach withKeys, Rebuild earlier) implements WayOut {}
+
     /// The volume of this pod may have the best copy. A recovery reads it before it moves any data.
     record ReadVolume(Address pod) implements WayOut {}
 

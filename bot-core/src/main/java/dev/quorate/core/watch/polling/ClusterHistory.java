@@ -282,15 +282,17 @@ public final class ClusterHistory {
             deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
         });
         return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
-                .map(has -> new KeyFall(had, has, wasRangeDelete(seen, had))));
+                .map(has -> new KeyFall(had, has, wasRangeDelete(seen, had, has))));
     }
 
-    /// etcd counts one deletion for each key that goes alone or with its lease, and one for a whole range.
-    private static boolean wasRangeDelete(ClusterState seen, KeyCount had) {
+    /// etcd counts one deletion for each key that goes alone or with its lease, and one for a whole range. Without that
+    /// counter, only the revisions tell.
+    private static boolean wasRangeDelete(ClusterState seen, KeyCount had, KeyCount has) {
         // A member that caught up from a snapshot has counted no deletion, so the least figure holds.
         var uncounted = seen.exam().endpoints().values().stream()
                 .flatMap(vitals -> vitals.gained().stream())
                 .filter(gain -> -2 * gain.of(Metric.KEYS).orElse(0L) > had.keys())
+                .filter(gain -> gain.of(Metric.DELETES).isPresent() || had.fellInBulkTo(has))
                 .mapToLong(gain -> -gain.of(Metric.KEYS).orElse(0L)
                         - gain.of(Metric.DELETES).orElse(0L))
                 .min();

@@ -188,11 +188,11 @@ public final class EndpointPoller {
                 .with(new Examination(Map.of(), vitals, runs));
         history.addObservation(read, sampled);
         history.noteLeaderAndAlarms(read);
-        if (sampled) {
-            noteDeletion(read);
-        }
         lastHistoryCheck = environment.clock().elapsed();
         var seen = withPast(read.with(revisions.lastSighting()));
+        if (sampled) {
+            noteDeletion(seen);
+        }
         var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
         peerCertificates.update(seen, lastHistoryCheck);
         return toResult(seen, findings, signature, findDefragmenting(seen));

@@ -1,0 +1,104 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The deletions that people meant: those of approved runs, and those before a snapshot that somebody asked for. Counts
+/// of keys pass through here before they are compared, so that such a deletion is no loss, and hides no other.
+record IntendedDeletions(Lineage lineage) {
+
+    /// Returns the count without those of its keys that approved runs have deleted later.
+    KeyCount subtractFrom(KeyCount count, Optional<ClusterId> cluster) {
+        var deleted = listPlanned(cluster).stream()
+                .filter(one -> one.created() <= count.revision() && count.revision() < one.revision())
+                .mapToLong(PlannedDeletion::keys)
+                .sum();
+        return new KeyCount(
+                count.revision(),
+                Math.max(0, count.keys() - deleted),
+                subtract(count.unleased(), deleted),
+                subtract(count.permanent(), deleted));
+    }
+
+    private static OptionalLong subtract(OptionalLong keys, long deleted) {
+        return keys.isPresent() ? OptionalLong.of(Math.max(0, keys.getAsLong() - deleted)) : keys;
+    }
+
+    /// Returns the snapshot with such a count. It is only for comparisons, and must be neither shown nor stored.
+    Snapshot subtractFrom(Snapshot one) {
+        var known = one.provenance();
+        var count = one.keyCount().map(all -> subtractFrom(all, known.cluster()));
+        if (count.equals(one.keyCount())) {
+            return one;
+        }
+        var uncounted = one.proof().map(proof -> known.with(new Proof(proof.kind(), proof.at(), proof.detail())));
+        return one.with(uncounted.orElse(known).withKeyCount(count.orElseThrow()));
+    }
+
+    /// Returns the last revision that a run has deleted, if that run has also deleted the one after this. Otherwise it
+    /// returns this revision.
+    long skipPlanned(long revision, ClusterId cluster) {
+        return listPlanned(Optional.of(cluster)).stream()
+                .filter(one -> one.revision() == revision + 1)
+                .mapToLong(PlannedDeletion::lastOfRun)
+                .max()
+                .orElse(revision);
+    }
+
+    /// Returns the part of a fall that nobody is known to have meant. It begins after the last intended deletion, and
+    /// is empty if no more is missing than those explain.
+    ///
+    /// - `history`: what is known of the newest keys
+    /// - `snapshots`: those of the fall's history, the newest first
+    Optional<KeyFall> findSuspectPart(KeyFall fall, KeyHistory history, ClusterId cluster, List<Snapshot> snapshots) {
+        var had = subtractFrom(fall.before(), Optional.of(cluster));
+        var before = new KeyCount(skipPlanned(had.revision(), cluster), had.keys(), had.unleased(), had.permanent());
+        var confirmed = snapshots.stream()
+                .filter(one -> wasRequested(one) && one.revision() > had.revision())
+                .findFirst();
+        if (confirmed.isPresent()) {
+            var count = subtractFrom(confirmed.get()).keyCount();
+            if (count.isEmpty() && confirmed.get().revision() >= fall.after().revision()) {
+                return Optional.empty();
+            }
+            before = count.orElse(before);
+        }
+        return before.equals(fall.before()) ? Optional.of(fall) : findFallFrom(before, fall, history);
+    }
+
+    /// The search may have taken an intended deletion and a later one for one, or have found only the first.
+    private static Optional<KeyFall> findFallFrom(KeyCount before, KeyFall whole, KeyHistory history) {
+        if (!before.isHalvedAt(history.now())) {
+            return Optional.empty();
+        }
+        var last = history.lastRequest().filter(one -> one.before().revision() >= before.revision());
+        if (last.isPresent()) {
+            var hasTakenAll = 10 * last.get().before().keys() >= 9 * before.keys();
+            return hasTakenAll
+                    ? last
+                    : Optional.of(new KeyFall(before, last.get().after(), true));
+        }
+        if (before.revision() < whole.after().revision()) {
+            return Optional.of(new KeyFall(before, whole.after(), whole.isInBulk()));
+        }
+        return before.isLostAt(history.now()) ? Optional.of(new KeyFall(before, history.now())) : Optional.empty();
+    }
+
+    /// A snapshot of a plan whose purpose is unknown counts as requested.
+    private static boolean wasRequested(Snapshot one) {
+        return switch (one.provenance().purpose()) {
+            case REQUESTED -> true;
+            case UNKNOWN -> one.provenance().maker() == Provenance.Maker.PLAN;
+            case BEFORE_REPAIR, BEFORE_RESTORE -> false;
+        };
+    }
+
+    /// A restore that goes back before a deletion may repeat its revisions, under a later cluster id.
+    private List<PlannedDeletion> listPlanned(Optional<ClusterId> cluster) {
+        return lineage.snapshots().deletions().stream()
+                .filter(one -> cluster.isEmpty() || !lineage.supersedes(cluster.get(), one.cluster()))
+                .toList();
+    }
+}
