@@ -47,21 +47,30 @@ record IntendedDeletions(Lineage lineage) {
                 .orElse(revision);
     }
 
+    boolean isPlanned(ChangeLogState.Deletion logged) {
+        return skipPlanned(logged.before(), logged.cluster()) >= logged.last();
+    }
+
     /// Returns the part of a fall that nobody is known to have meant. It begins after the last intended deletion, and
     /// is empty if no more is missing than those explain.
     ///
     /// - `history`: what is known of the newest keys
-    /// - `snapshots`: those of the fall's history, the newest first
-    Optional<KeyFall> findSuspectPart(KeyFall fall, KeyHistory history, ClusterId cluster, List<Snapshot> snapshots) {
+    Optional<KeyFall> findSuspectPart(KeyFall fall, KeyHistory history, ClusterId cluster, SnapshotCatalog catalog) {
         var had = subtractFrom(fall.before(), Optional.of(cluster));
         var before = new KeyCount(skipPlanned(had.revision(), cluster), had.keys(), had.unleased(), had.permanent());
-        var confirmed = snapshots.stream()
+        var confirmed = catalog.undamaged()
                 .filter(one -> wasRequested(one) && one.revision() > had.revision())
+                .filter(one -> !lineage.snapshots().isBeforeAcceptedLoss(one.at()))
+                .filter(one -> one.provenance().cluster().stream().allMatch(cluster::equals)
+                        || isCarriedOver(one, history, catalog))
                 .findFirst();
         if (confirmed.isPresent()) {
             var count = subtractFrom(confirmed.get()).keyCount();
-            if (count.isEmpty() && confirmed.get().revision() >= fall.after().revision()) {
-                return Optional.empty();
+            var revision = confirmed.get().revision();
+            // Until its keys are counted, only a request that has certainly come after it is suspect.
+            if (count.isEmpty()
+                    && (revision >= fall.after().revision() || fall.after().equals(history.now()))) {
+                return history.lastRequest().filter(last -> last.before().revision() >= revision);
             }
             before = count.orElse(before);
         }
@@ -84,6 +93,13 @@ record IntendedDeletions(Lineage lineage) {
             return Optional.of(new KeyFall(before, whole.after(), whole.isInBulk()));
         }
         return before.isLostAt(history.now()) ? Optional.of(new KeyFall(before, history.now())) : Optional.empty();
+    }
+
+    /// Whether a snapshot with an earlier cluster id is of the history that a restore has gone on with.
+    private static boolean isCarriedOver(Snapshot one, KeyHistory history, SnapshotCatalog catalog) {
+        return one.revision() <= history.now().revision()
+                && !catalog.isOfAnotherCluster(one)
+                && !catalog.wasReplacedByRestore(one);
     }
 
     /// A snapshot of a plan whose purpose is unknown counts as requested.

@@ -57,12 +57,20 @@ public record KeyLoss(
         var byRange = Optional.of(byMetrics)
                 .filter(fall -> fall.isInBulk()
                         && history.filter(KeyHistory::hasNamespaces).isEmpty());
-        var known = history.orElseGet(() -> new KeyHistory(byMetrics.after(), 0, Optional.empty()));
-        return Stream.concat(known.fall().stream(), byRange.stream())
-                .flatMap(fall -> searched.health() instanceof ClusterHealth.Clear health
-                        ? findSuspectPart(fall, known, health.id(), searched).stream()
-                        : Stream.of(fall))
+        return Stream.concat(history.flatMap(KeyHistory::fall).stream(), byRange.stream())
+                .map(fall -> startAfterIntended(fall, searched))
                 .max(Comparator.comparing(KeyFall::isInBulk));
+    }
+
+    /// Only the history tells where a deletion began that has followed an intended one, so that is worth remembering.
+    private static KeyFall startAfterIntended(KeyFall fall, ClusterState searched) {
+        if (!(searched.health() instanceof ClusterHealth.Clear health)) {
+            return fall;
+        }
+        return history(searched)
+                .flatMap(history -> findSuspectPart(fall, history, health.id(), searched))
+                .filter(part -> part.before().revision() > fall.before().revision())
+                .orElse(fall);
     }
 
     /// Returns the deletion that the cluster shows now, or that the watch saw before this span's history ended.
@@ -125,9 +133,7 @@ public record KeyLoss(
 
     private static Optional<KeyFall> findSuspectPart(
             KeyFall fall, KeyHistory history, ClusterId cluster, ClusterState seen) {
-        return new IntendedDeletions(seen.lineage())
-                .findSuspectPart(
-                        fall, history, cluster, listOwnSnapshots(seen, cluster).toList());
+        return new IntendedDeletions(seen.lineage()).findSuspectPart(fall, history, cluster, seen.catalog());
     }
 
     /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or
@@ -150,19 +156,27 @@ public record KeyLoss(
             ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
         var now = history.now();
         var intended = new IntendedDeletions(seen.lineage());
-        var counts = listOwnSnapshots(seen, health.id())
-                .flatMap(one -> intended.subtractFrom(one).keyCount().stream())
-                .filter(count -> count.revision() <= now.revision())
+        var counted = listOwnSnapshots(seen, health.id())
+                .filter(one -> one.keyCount().isPresent() && one.revision() <= now.revision())
+                .toList();
+        var counts = counted.stream()
+                .map(one -> intended.subtractFrom(one).keyCount().orElseThrow())
                 .toList();
         for (var at = 0; at < counts.size(); at++) {
             var before = counts.get(at);
             var after = at == 0 ? now : counts.get(at - 1);
-            if (before.isLostAt(now) || (before.isMostlyGoneAt(now) && before.isLostAt(after))) {
+            var neverReturned = counts.subList(0, at).stream().allMatch(before::isHalvedAt);
+            if (isLost(before, now, seen)
+                    || (neverReturned && before.isMostlyGoneAt(now) && isLost(before, after, seen))) {
                 var earlier = findNewestOfOneHistory(counts.subList(at + 1, counts.size()));
                 var hadLasted = earlier.isEmpty() || earlier.get().isHalvedAt(now);
                 var isAbrupt = hadLasted && before.permanent().isPresent() && !wentOneByOne(before, after, seen);
-                return before.isLostAt(after)
-                        ? findSuspectPart(new KeyFall(before, after), history, health.id(), seen)
+                return isLost(before, after, seen)
+                        ? findSuspectPart(
+                                        new KeyFall(counted.get(at).keyCount().orElseThrow(), after),
+                                        history,
+                                        health.id(),
+                                        seen)
                                 .map(fall -> new KeyLoss(seen, health, history, fall, isAbrupt))
                         : Optional.empty();
             }
@@ -170,16 +184,28 @@ public record KeyLoss(
         return Optional.empty();
     }
 
+    /// Two counts cannot tell a deletion in bulk among many other writes. The change log can.
+    private static boolean isLost(KeyCount before, KeyCount after, ClusterState seen) {
+        return before.isLostAt(after)
+                || (before.isMostlyGoneAt(after)
+                        && before.permanent().isPresent()
+                        && listLoggedInBulk(before, after, seen).anyMatch(one -> 2 * one.keys() > before.keys()));
+    }
+
     /// Whether the change log has all revisions between the two counts, and no deletion in bulk among them.
     private static boolean wentOneByOne(KeyCount before, KeyCount after, ClusterState seen) {
-        var log = seen.schedule().changeLog();
         return !before.fellInBulkTo(after)
-                && log.findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
-                        .filter(span -> span.last().revision() >= after.revision())
-                        .anyMatch(span -> log.deletionsIn(span)
-                                .noneMatch(one -> one.last() > before.revision()
-                                        && one.before() < after.revision()
-                                        && one.isInBulk()));
+                && seen.schedule().changeLog().findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
+                        .anyMatch(span -> span.last().revision() >= after.revision())
+                && listLoggedInBulk(before, after, seen).findAny().isEmpty();
+    }
+
+    private static Stream<ChangeLogState.Deletion> listLoggedInBulk(
+            KeyCount before, KeyCount after, ClusterState seen) {
+        var intended = new IntendedDeletions(seen.lineage());
+        return seen.schedule().changeLog().deletions().stream()
+                .filter(one -> one.last() > before.revision() && one.before() < after.revision())
+                .filter(one -> one.isInBulk() && !intended.isPlanned(one));
     }
 
     /// A count at a lower revision than an older one is from a time when the cluster had lost its data.

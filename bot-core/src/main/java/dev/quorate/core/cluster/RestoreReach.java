@@ -104,11 +104,13 @@ public record RestoreReach(
     }
 
     private static Stop findStop(KeyFall fall, Span span, ClusterState seen) {
-        return findDeletion(fall, span, seen)
-                .map(one -> skipPlanned(one, seen) > one.before()
-                        ? new Stop(skipPlanned(one, seen), Optional.empty())
-                        : new Stop(one.before(), Optional.of(one.at().minusMillis(1))))
-                .orElseGet(() -> new Stop(fall.before().revision(), Optional.empty()));
+        var deletion = findDeletion(fall, span, seen).orElse(null);
+        if (deletion == null) {
+            return new Stop(fall.before().revision(), Optional.empty());
+        }
+        var start = new IntendedDeletions(seen.lineage()).skipPlanned(deletion.before(), deletion.cluster());
+        return new Stop(
+                start, start == deletion.before() ? Optional.of(deletion.at().minusMillis(1)) : Optional.empty());
     }
 
     /// The counts only tell between which revisions the keys went. The log knows where that began, and which
@@ -120,18 +122,22 @@ public record RestoreReach(
                 .changeLog()
                 .deletionsIn(span)
                 .filter(one -> one.last() > had.revision()
-                        && one.before() < fall.after().revision()
-                        && 10 * one.keys() >= lost
-                        && skipPlanned(one, seen) < one.last())
+                        && one.before() < fall.after().revision())
+                .filter(one -> !new IntendedDeletions(seen.lineage()).isPlanned(one))
                 .toList();
-        return between.stream()
+        // Keys that went one by one before most of the rest went at once were a queue.
+        Predicate<ChangeLogState.Deletion> tookMost =
+                one -> one.isInBulk() && one.keys() > fall.after().keys();
+        var followsQueue = !between.isEmpty()
+                && !between.getFirst().isInBulk()
+                && between.stream().anyMatch(tookMost);
+        var large = between.stream()
+                .filter(followsQueue ? tookMost : one -> 10 * one.keys() >= lost)
+                .toList();
+        return large.stream()
                 .filter(one -> one.undoneUntil() == 0)
                 .findFirst()
-                .or(() -> between.reversed().stream().findFirst());
-    }
-
-    private static long skipPlanned(ChangeLogState.Deletion deletion, ClusterState seen) {
-        return new IntendedDeletions(seen.lineage()).skipPlanned(deletion.before(), deletion.cluster());
+                .or(() -> large.reversed().stream().findFirst());
     }
 
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.

@@ -64,9 +64,7 @@ public final class ReturnedKeysChecker {
                 || began.compareTo(pausedUntil.getOrDefault(seen.name(), began)) < 0) {
             return seen;
         }
-        var reach = Survey.of(seen).listRestoresOfLostData().stream()
-                .findFirst()
-                .filter(best -> mayBeBack(best, open, seen));
+        var reach = Survey.of(seen).findRestoreToCompare().filter(best -> mayBeBack(best, open, seen));
         var endpoint = seen.findHealthyVoter(health);
         if (reach.isEmpty() || endpoint.isEmpty()) {
             return seen;

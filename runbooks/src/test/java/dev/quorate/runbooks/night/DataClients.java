@@ -93,6 +93,7 @@ final class DataClients {
     /// Creates so many times the present number of keys under a new prefix, and returns them.
     List<String> fill(String prefix, int factor) {
         var keys = nameKeys(prefix, factor);
+        judge.noteShortLived(keys);
         keys.stream().gather(Gatherers.windowFixed(KEYS_PER_TRANSACTION)).forEach(this::put);
         return keys;
     }
@@ -100,6 +101,7 @@ final class DataClients {
     void importByMistake() {
         var keys = nameKeys(IMPORTED, 2);
         var value = "wrong " + ++writes;
+        judge.noteShortLived(keys);
         keys.forEach(key -> judge.noteWrite(key, Optional.empty()));
         keys.stream()
                 .gather(Gatherers.windowFixed(SETTINGS_PER_WRITE))

@@ -65,6 +65,7 @@ final class DataFaults {
                 var jobs = clients.fill(DataClients.ALL + "queue/", BACKLOG_FACTOR);
                 linger();
                 jobs.stream().gather(Gatherers.windowFixed(JOBS_PER_REQUEST)).forEach(clients::delete);
+                clients.order();
             }
             case REVERTED_IMPORT -> {
                 clients.importByMistake();

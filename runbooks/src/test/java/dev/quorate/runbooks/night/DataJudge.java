@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,6 +30,9 @@ final class DataJudge {
     private static final int WRONG = -1;
 
     private final Map<String, History> histories = new TreeMap<>();
+    /// The keys that clients create only to delete them soon.
+    private final Set<String> shortLived = new HashSet<>();
+
     private final Map<String, Promise> promises = new LinkedHashMap<>();
     /// The first of each kind.
     private final Map<Kind, String> violations = new LinkedHashMap<>();
@@ -75,6 +80,11 @@ final class DataJudge {
     /// A client has written this on purpose. An empty value is a deletion.
     void noteWrite(String key, Optional<String> value) {
         histories.computeIfAbsent(key, _ -> new History()).add(value);
+    }
+
+    /// Their absence alone makes no copy better, because no snapshot can know that its backlog was finished later.
+    void noteShortLived(Collection<String> keys) {
+        shortLived.addAll(keys);
     }
 
     /// People go on with this data, so what it lacks makes no copy better any more.
@@ -168,15 +178,18 @@ final class DataJudge {
 
     private Optional<String> findBetter(List<Copy> copies, Map<String, String> kept) {
         var lacking = countLacking(kept);
+        var missing = listLasting()
+                .filter(key -> rankIn(kept, key) < key.getValue().top)
+                .count();
         return copies.stream()
-                .filter(copy -> covers(copy.values(), kept) || lacking >= MANY_KEYS + 2 * countLacking(copy.values()))
+                .filter(copy -> covers(copy.values(), kept) || missing >= MANY_KEYS + 2 * countLacking(copy.values()))
                 .min(Comparator.comparingLong(copy -> countLacking(copy.values())))
                 .map(copy -> "the cluster lacks " + lacking + " keys, while " + copy.name() + " lacks "
                         + countLacking(copy.values()) + " and is newer in " + countNewer(copy.values(), kept));
     }
 
     private boolean covers(Map<String, String> one, Map<String, String> other) {
-        return countNewer(one, other) > 0 && countNewer(other, one) == 0;
+        return countNewer(other, one) == 0 && listLasting().anyMatch(key -> rankIn(one, key) > rankIn(other, key));
     }
 
     private long countNewer(Map<String, String> one, Map<String, String> other) {
@@ -185,6 +198,10 @@ final class DataJudge {
 
     private long countLacking(Map<String, String> values) {
         return keys().filter(key -> rankIn(values, key) < key.getValue().top).count();
+    }
+
+    private Stream<Map.Entry<String, History>> listLasting() {
+        return keys().filter(key -> !shortLived.contains(key.getKey()));
     }
 
     private Stream<Map.Entry<String, History>> keys() {

@@ -181,11 +181,14 @@ final class DataOperator {
         }
     }
 
-    /// This choice is people's, so the bot only has to give what it has offered.
+    /// This choice is people's, so the bot only has to give what it has offered. They choose no moment at
+    /// which most keys were missing.
     private void restoreBefore(Instant damage) {
         judgePromises();
+        var keys = served().map(Map::size).orElse(0);
         var wanted = listOffers().stream()
-                .filter(offer -> offer.at().isBefore(damage))
+                .filter(offer ->
+                        offer.at().isBefore(damage) && 2 * offer.values().size() > keys)
                 .max(Comparator.comparing(Offer::at));
         if (wanted.isPresent()) {
             var command = RESTORE + wanted.get().word();
@@ -324,6 +327,7 @@ final class DataOperator {
             }
         } else if (after.isPresent() && before.isPresent() && command.startsWith("restore keys")) {
             judge.judgeRestoredKeys(command, before.get(), copies, after.get());
+            clients.forgetMistake();
         }
     }
 

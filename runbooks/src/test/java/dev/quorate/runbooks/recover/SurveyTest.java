@@ -299,6 +299,8 @@ final class SurveyTest {
                             case Location.Serving _, Location.Folder _ -> throw new AssertionError(way);
                         };
             case WayOut.Choose(var first, var second) -> "choose: " + describe(first) + "; or: " + describe(second);
+            case WayOut.RestoreThenRevert(var newest, var withKeys, var earlier) ->
+                describe(newest) + ", then the keys of revision " + withKeys.revision() + "; or: " + describe(earlier);
             case WayOut.ReadVolume(var pod) -> "read the volume of " + number(pod);
             case WayOut.StopToRead(var hosts) -> "stop " + number(hosts.getFirst());
             case WayOut.LookInFolders(var folders, var otherwise) ->

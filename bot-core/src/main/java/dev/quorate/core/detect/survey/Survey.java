@@ -422,8 +422,10 @@ public final class Survey {
                 .findFirst();
     }
 
-    /// Revisions do not rank the data of several losses, so the restore that the snapshots point to wins if it is from
-    /// before the loss. But they cannot place one from between the last sighting and the loss, as the disks can.
+    /// Revisions do not rank the data of several losses, so the order of preference is:
+    /// 1. a snapshot from between the last sighting and the loss that the disks have shown to be from before it,
+    /// 2. the restore that the snapshots point to, unless it may be from after the loss and has no more,
+    /// 3. the furthest restore.
     private Optional<Candidate> findRestoreOfLostData(Candidate cluster) {
         var ahead = restores.stream().filter(one -> isAhead(one, cluster)).toList();
         var open = seen.lineage().continuity().openBreak().orElse(null);
@@ -437,7 +439,9 @@ public final class Survey {
         var chosen = restores.stream()
                 .limit(1)
                 .filter(one -> one.history() != History.SHARED && one.history() != History.ABANDONED)
-                .filter(one -> takenAt(one).isBefore(open.found().at()));
+                .filter(one -> takenAt(one).isBefore(open.found().at()))
+                .filter(one ->
+                        ahead.contains(one) || !takenAt(one).isAfter(open.fork().notBefore()));
         return Stream.of(unplaced, chosen, ahead.stream()).flatMap(some -> some).findFirst();
     }
 
@@ -460,6 +464,17 @@ public final class Survey {
                 : best.snapshot().provenance().held().isPresent()
                         && best.snapshot().provenance().keysLost().isEmpty();
         return isMissing ? findRestore() : Optional.empty();
+    }
+
+    /// The restore that the serving cluster must be shown to have, before its loss can end. After a restore by hand,
+    /// that may be one with no higher revision than the cluster has.
+    public Optional<RestoreReach> findRestoreToCompare() {
+        return listRestoresOfLostData().stream()
+                .findFirst()
+                .or(() -> restores.stream()
+                        .filter(one -> one.history() == History.OURS)
+                        .map(one -> one.reach().orElseThrow())
+                        .findFirst());
     }
 
     /// The restores that have data which the serving cluster lacks, the best first.
