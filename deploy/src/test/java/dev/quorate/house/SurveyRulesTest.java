@@ -2,13 +2,14 @@ package dev.quorate.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.detect.survey.RebuildCommands;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,15 +50,69 @@ final class SurveyRulesTest {
             "SurvivingMember",
             "SnapshotRestorePlanner",
             "SplitBrainRecovery",
+            "NewerCopyWarnings",
+            "RebootstrappedCluster",
+            "DatabaseRestorePlanner",
+            "MajorityRestartPlanner",
+            "ClusterWithoutQuorum",
+            "ForceNewClusterPlanner",
+            "RecoverCluster");
+
+    private static final Set<String> ASK_THE_SURVEY = Set.of(
+            "RebuildAdvice",
+            "RecoverCluster",
+            "MissingSourceQuestion",
+            "ManualProcedure",
+            "UnstartedMemberDetector",
             "NewerCopyWarnings");
 
+    /// They name the host that people have named, a side of a split, or a host whose data a plan would give up.
+    private static final Set<String> NAME_A_GIVEN_HOST = Set.of(
+            "OwnBackup",
+            "BackupRecovery",
+            "SplitClusterDetector",
+            "SplitBrainRecovery",
+            "SnapshotRestorePlanner",
+            "DatabaseRestorePlanner");
+
+    /// Finds the comparisons by their signatures, so that a new one, or a wrapper around one, is watched too.
     @Test
     void only_these_classes_compare_copies() {
-        assertThat(callersOf(Copy.class, "isAheadOf", "mayBeAheadOf", "furthestFirst"))
+        var copies = Set.of("Copy", "DataExtent", "SurvivingMember", "Candidate");
+        var comparing = CompiledClasses.everyone().stream()
+                .filter(type -> type.getCodeUnitAccessesFromSelf().stream()
+                        .anyMatch(access ->
+                                copies.contains(access.getTargetOwner().getSimpleName())
+                                        && isComparison(access.getTarget())))
+                .map(SurveyRulesTest::nameOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        assertThat(comparing)
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(Set.of("Survey", "CandidateLister"), VETO, INPUTS, READERS)
+                        Stream.of(Set.of("Survey", "CandidateLister", "ClusterIdRanking"), VETO, INPUTS, READERS)
                                 .flatMap(Set::stream)
                                 .toList());
+    }
+
+    private static boolean isComparison(CodeUnitAccessTarget method) {
+        return method.getName().equals("furthestFirst")
+                || (method.getRawReturnType().isEquivalentTo(boolean.class)
+                        && method.getRawParameterTypes().contains(method.getOwner()));
+    }
+
+    /// A class that names a host to recover from has chosen it, even if it went by a bare revision or a list's order.
+    @Test
+    void only_these_classes_name_a_source() {
+        assertThat(callersOf(RebuildCommands.class, "recover", "restore"))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(ASK_THE_SURVEY.stream(), NAME_A_GIVEN_HOST.stream())
+                        .toList());
+        for (var name : ASK_THE_SURVEY) {
+            var used = CompiledClasses.everyone().stream()
+                    .filter(type -> nameOf(type).equals(name))
+                    .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                    .map(use -> nameOf(use.getTargetClass()));
+            assertThat(used).as(name).contains("Survey");
+        }
     }
 
     /// The others are released shortcuts, or fetch and verify files ahead of need.

@@ -144,7 +144,8 @@ final class MaintenanceCallsTest {
         Users.require(endpoint);
         var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1)));
 
-        assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 0, fall));
+        assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
+                .contains(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall));
         try (var guest = as(Users.GUEST)) {
             assertThat(guest.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()
@@ -152,7 +153,8 @@ final class MaintenanceCallsTest {
                     .isEmpty();
         }
         does(new EtcdCall.Compact(32));
-        assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 32, fall));
+        assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
+                .contains(new KeyHistory(new KeyCount(36, 2), 32, fall, false, fall));
         does(new EtcdCall.Compact(33));
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
                 .contains(new KeyHistory(new KeyCount(36, 2), 33, Optional.empty()));

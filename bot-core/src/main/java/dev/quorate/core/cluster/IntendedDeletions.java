@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -11,8 +10,8 @@ record IntendedDeletions(Lineage lineage) {
 
     /// Returns the count without those of its keys that approved runs have deleted later.
     KeyCount subtractFrom(KeyCount count, Optional<ClusterId> cluster) {
-        var deleted = listPlanned(cluster).stream()
-                .filter(one -> one.created() <= count.revision() && count.revision() < one.revision())
+        var deleted = lineage.snapshots().deletions().stream()
+                .filter(one -> one.removesKeysOf(count.revision(), cluster, lineage))
                 .mapToLong(PlannedDeletion::keys)
                 .sum();
         return new KeyCount(
@@ -37,11 +36,12 @@ record IntendedDeletions(Lineage lineage) {
         return one.with(uncounted.orElse(known).withKeyCount(count.orElseThrow()));
     }
 
-    /// Returns the last revision that a run has deleted, if that run has also deleted the one after this. Otherwise it
-    /// returns this revision.
+    /// If a run has deleted keys right after this revision, returns the revision at which it had deleted them all.
+    /// Otherwise it returns this revision.
     long skipPlanned(long revision, ClusterId cluster) {
-        return listPlanned(Optional.of(cluster)).stream()
-                .filter(one -> one.revision() == revision + 1)
+        return lineage.snapshots().deletions().stream()
+                .filter(one ->
+                        one.revision() == revision + 1 && one.removesKeysOf(revision, Optional.of(cluster), lineage))
                 .mapToLong(PlannedDeletion::lastOfRun)
                 .max()
                 .orElse(revision);
@@ -109,12 +109,5 @@ record IntendedDeletions(Lineage lineage) {
             case UNKNOWN -> one.provenance().maker() == Provenance.Maker.PLAN;
             case BEFORE_REPAIR, BEFORE_RESTORE -> false;
         };
-    }
-
-    /// A restore that goes back before a deletion may repeat its revisions, under a later cluster id.
-    private List<PlannedDeletion> listPlanned(Optional<ClusterId> cluster) {
-        return lineage.snapshots().deletions().stream()
-                .filter(one -> cluster.isEmpty() || !lineage.supersedes(cluster.get(), one.cluster()))
-                .toList();
     }
 }

@@ -31,7 +31,15 @@ public record RecordedSnapshotUses(
     /// - `cluster`: the last id whose history has it
     /// - `created`: the revision that created the oldest of them
     /// - `lastOfRun`: the last revision at which that run has deleted keys
-    public record PlannedDeletion(ClusterId cluster, long revision, long keys, long created, long lastOfRun) {}
+    public record PlannedDeletion(ClusterId cluster, long revision, long keys, long created, long lastOfRun) {
+
+        /// Whether data with this revision and cluster id has the keys. A restore that goes back before the deletion
+        /// may
+        /// repeat its revisions, but under a later id.
+        public boolean removesKeysOf(long earlier, Optional<ClusterId> id, Lineage lineage) {
+            return created <= earlier && earlier < revision && (id.isEmpty() || !lineage.supersedes(id.get(), cluster));
+        }
+    }
 
     public RecordedSnapshotUses(
             Map<String, Provenance.Purpose> saved,

@@ -3,13 +3,12 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.detect.survey.MissingDataRestores;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -123,8 +122,8 @@ record SnapshotsQuestion() implements Question {
                     "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
-        var rescue = Survey.of(seen)
-                .findRestoreBeforeLoss()
+        var missing = new MissingDataRestores(Survey.of(seen));
+        var rescue = missing.findBeforeBreak()
                 .map(best -> "preview " + best.command().typed());
         if (rescue.isPresent()) {
             return Reports.endWithCommand(
@@ -133,7 +132,7 @@ record SnapshotsQuestion() implements Question {
         if (seen.lineage().continuity().openBreak().isPresent()) {
             return Reports.endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
         }
-        var withKeys = KeyLoss.in(seen).flatMap(RestoreReach::before);
+        var withKeys = missing.findBeforeDeletion();
         if (withKeys.isPresent()) {
             return Reports.endWithCommand(
                     rows,

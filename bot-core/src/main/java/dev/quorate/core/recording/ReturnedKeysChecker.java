@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.detect.survey.MissingDataRestores;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.keys.RestoreComparer;
@@ -64,7 +65,8 @@ public final class ReturnedKeysChecker {
                 || began.compareTo(pausedUntil.getOrDefault(seen.name(), began)) < 0) {
             return seen;
         }
-        var reach = Survey.of(seen).findRestoreToCompare().filter(best -> mayBeBack(best, open, seen));
+        var reach =
+                new MissingDataRestores(Survey.of(seen)).findToCompare().filter(best -> mayBeBack(best, open, seen));
         var endpoint = seen.findHealthyVoter(health);
         if (reach.isEmpty() || endpoint.isEmpty()) {
             return seen;

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -52,6 +54,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
         doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
         warnOfDeletion(loss).ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
+        warnOfUndoneRuns().ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         if (moment.isEmpty()) {
             suggestChangeLog().ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         }
@@ -125,6 +128,19 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                         + ", and this restore includes that deletion. " + earlier.restoreKeys()
                         + " brings them back afterwards. "
                         + earlier.command() + " goes back before it, and loses all later writes.");
+    }
+
+    private Optional<String> warnOfUndoneRuns() {
+        var lineage = seen.lineage();
+        var keys = lineage.snapshots().deletions().stream()
+                .filter(one -> one.removesKeysOf(
+                        restoredRevision(), snapshot.provenance().cluster(), lineage))
+                .mapToLong(PlannedDeletion::keys)
+                .sum();
+        return keys == 0
+                ? Optional.empty()
+                : Optional.of("This restore brings back up to " + Amounts.count(keys, "key")
+                        + " that an approved plan deleted later. `history` lists the plans.");
     }
 
     private Optional<String> suggestChangeLog() {

@@ -188,8 +188,8 @@ final class DataJudge {
                         + countLacking(copy.values()) + " and is newer in " + countNewer(copy.values(), kept));
     }
 
-    private boolean covers(Map<String, String> one, Map<String, String> other) {
-        return countNewer(other, one) == 0 && listLasting().anyMatch(key -> rankIn(one, key) > rankIn(other, key));
+    private boolean covers(Map<String, String> copy, Map<String, String> kept) {
+        return countNewer(kept, copy) == 0 && listLasting().anyMatch(key -> rankIn(copy, key) > rankIn(kept, key));
     }
 
     private long countNewer(Map<String, String> one, Map<String, String> other) {

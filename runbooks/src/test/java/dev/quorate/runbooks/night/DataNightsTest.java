@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The first random nights with values, and those that are written out so that no change of the generator loses them.
@@ -95,6 +96,48 @@ class DataNightsTest {
         play(
                 RetentionPolicy.keepLast(4),
                 new Accident(List.of(Step.WRITE), Kind.DISKS_LOST, List.of(), Repair.RESTORE_BY_HAND));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LARGE_TRANSACTIONS", "QUEUE", "REVERTED_IMPORT", "PURGE"})
+    void ordinary_work_calls_nobody_and_the_disk_that_dies_later_loses_none_of_it(Step work) {
+        var verdict = play(
+                RetentionPolicy.keepLast(4),
+                new Accident(
+                        List.of(work, Step.WRITE, Step.SNAPSHOT, Step.COMPACT, Step.RESTART, Step.WRITE),
+                        Kind.DISKS_LOST,
+                        List.of(),
+                        Repair.ADVICE));
+
+        assertThat(verdict.events()).contains("ran: restore cluster, done").doesNotContain("ran: restore keys, done");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUEUE", "REVERTED_IMPORT", "PURGE"})
+    void an_intended_deletion_neither_hides_the_next_accident_nor_is_undone_with_it(Step work) {
+        var verdict = play(
+                RetentionPolicy.keepLast(4),
+                new Accident(
+                        List.of(work, Step.WRITE),
+                        Kind.PREFIX_DELETED,
+                        List.of(Step.ORDER, Step.COMPACT),
+                        Repair.ADVICE));
+
+        assertThat(verdict.events()).containsOnlyOnce("ran: restore keys, done");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISKS_DIE", "DISKS_EMPTIED"})
+    void the_newest_data_and_then_the_deleted_keys_lose_no_write(Step loss) {
+        var verdict = play(
+                RetentionPolicy.keepLast(4),
+                new Accident(
+                        List.of(Step.WRITE),
+                        Kind.PREFIX_DELETED,
+                        List.of(Step.ORDER, Step.SNAPSHOT, Step.ORDER, loss),
+                        Repair.ADVICE));
+
+        assertThat(verdict.events()).containsSubsequence("ran: restore cluster, done", "ran: restore keys, done");
     }
 
     private static Verdict play(RetentionPolicy keep, Accident... accidents) {

@@ -85,13 +85,13 @@ class DeletedKeysTest {
     }
 
     @Test
-    void a_snapshot_since_makes_it_a_note_and_is_not_mistaken_for_the_cure() throws InterruptedException {
+    void a_requested_snapshot_confirms_the_deletion_and_its_card_says_so() throws InterruptedException {
+        assertThat(bot.answer("alice", "preview save snapshot"))
+                .contains("after revision 42", "confirms that as intended");
+
         finishes("save snapshot");
 
-        assertThat(bot.answer("alice", "diagnose")).contains("is healthy", "restore keys * from 42");
-        assertThat(bot.answer("alice", "preview restore cluster from latest"))
-                .contains("saved after the keys were deleted", restore());
-        assertThat(bot.answer("alice", "preview " + restore())).doesNotContain("may lose fewer writes");
+        assertThat(bot.answer("alice", "diagnose")).contains("is healthy").doesNotContain("deleted", "restore keys");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.cluster.ChangeLogState.Interruption;
 import dev.quorate.core.cluster.ChangeLogState.Position;
 import dev.quorate.core.cluster.ChangeLogState.Span;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Examination;
@@ -17,6 +18,7 @@ import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -24,6 +26,7 @@ import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.ChangeLogDetector;
+import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.notice.RestoreTestRemark;
@@ -171,7 +174,9 @@ class RestoreFromLogTest {
     void latest_is_not_mistaken_for_the_cure_of_a_deletion() {
         for (var scene : List.of(afterDeletion(WIPE), wiped(WIPE))) {
             assertThat(card("replayed.db", scene.snapshot(counted(replayed(1000, 3), 100), BASE)))
-                    .contains("includes that deletion. `restore cluster from 800` brings them back");
+                    .contains(
+                            "includes that deletion. `restore keys * from 800` brings them back",
+                            "`restore cluster from 800` goes back before it");
         }
     }
 
@@ -191,7 +196,26 @@ class RestoreFromLogTest {
         assertThat(advice(wiped(WIPE))).containsExactly("restore cluster from 1000");
         assertThat(advice(wiped(WIPE).snapshot(workersReturned, BASE))).containsExactly("restore cluster from 1000");
         assertThat(advice(wiped(WIPE).snapshot(emptied, BASE)))
-                .containsExactly("restore cluster from 800", "restore cluster from 1000");
+                .containsExactly("restore cluster from 1000", "restore keys * from 800", "restore cluster from 800");
+    }
+
+    @Test
+    void the_advice_goes_back_first_if_the_keys_of_kubernetes_were_wiped() {
+        var seen = wiped(WIPE).snapshot(counted(replayed(1000, 3), 100), BASE).state();
+        var withClients = seen.with(seen.lineage().with(new Clients(true, List.of(), false)));
+
+        assertThat(Survey.of(withClients).findRestore())
+                .map(RestoreReach::revision)
+                .contains(800L);
+        assertThat(Survey.of(seen).findRestore()).map(RestoreReach::revision).contains(1000L);
+    }
+
+    @Test
+    void the_advice_goes_back_first_if_nothing_was_written_after_the_deletion() {
+        var last = new Deletion(Scene.CLUSTER, 999, 1000, 4900, minutesAgo(3));
+
+        assertThat(advice(wiped(last).snapshot(counted(replayed(1000, 3), 100), BASE)))
+                .containsExactly("restore cluster from 999", "restore cluster from 1000");
     }
 
     @Test

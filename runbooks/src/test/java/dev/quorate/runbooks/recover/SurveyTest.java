@@ -17,14 +17,17 @@ import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.ScenePod;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
@@ -74,6 +77,18 @@ final class SurveyTest {
                         "a higher revision from before an accepted loss counts other writes",
                         acceptedLossAt(100),
                         "recover from 1"),
+                argumentSet(
+                        "a deletion is no reason to go back",
+                        down(EMPTY, EMPTY, EMPTY)
+                                .snapshot(counted(300, 10), counted(100, 500))
+                                .state(),
+                        "restore revision 300, then the keys of revision 100; or: restore revision 100"),
+                argumentSet(
+                        "a member from before the deletion is the other way",
+                        down(at(200), EMPTY, EMPTY)
+                                .snapshot(counted(300, 10), counted(100, 500))
+                                .state(),
+                        "restore revision 300, then the keys of revision 100; or: recover from 1"),
                 argumentSet(
                         "only a snapshot is left",
                         down(EMPTY, EMPTY, OFF).snapshot(snapshot(50)).state(),
@@ -205,6 +220,24 @@ final class SurveyTest {
         var refusal = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.3", diverged()).refusal();
 
         assertThat(refusal.code()).isEqualTo(RefusalCode.DATA_AT_RISK);
+    }
+
+    @Test
+    void a_refusal_offers_no_member_that_has_less_than_a_snapshot() {
+        var ask = "recover cluster from 10.0.1.2";
+        var alone = new RunbookCall(new RecoverCluster(), ask, down(at(100), EMPTY, EMPTY));
+        var behind = new RunbookCall(
+                new RecoverCluster(), ask, down(at(100), EMPTY, EMPTY).snapshot(snapshot(300)));
+
+        assertThat(alone.refusal().text()).contains("recover cluster from 10.0.1.1");
+        assertThat(behind.refusal().text()).contains("diagnose").doesNotContain("recover cluster from");
+    }
+
+    private static Snapshot counted(long revision, long keys) {
+        var file = new Snapshot(Scene.AT.minusSeconds(1000 - revision), "/" + revision + ".db", 1, "sum", revision);
+        return file.with(Provenance.by(Provenance.Maker.SCHEDULE)
+                .from(Scene.CLUSTER)
+                .withKeyCount(new KeyCount(revision, keys)));
     }
 
     private static Scene down(Consumer<SceneHost> first, Consumer<SceneHost> second, Consumer<SceneHost> third) {

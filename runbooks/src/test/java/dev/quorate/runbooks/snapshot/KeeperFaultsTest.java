@@ -115,11 +115,11 @@ final class KeeperFaultsTest {
         bot.periods(3);
         bot.planSaves(Provenance.Purpose.BEFORE_REPAIR);
         bot.periods(1);
-        assertThat(bot.advised()).isEqualTo(cluster.taken.getFirst().name());
+        assertThat(bot.answer("snapshots")).contains("`latest` asks");
 
         bot.planSaves(Provenance.Purpose.REQUESTED);
 
-        assertThat(bot.advised()).isEqualTo(cluster.taken.getLast().name());
+        assertThat(bot.answer("snapshots")).doesNotContain("`latest` asks");
     }
 
     @Test
@@ -233,7 +233,7 @@ final class KeeperFaultsTest {
         bot.periods(3);
 
         assertThat(SnapshottingBot.answer("snapshots", bot.look(Scene.of(3))))
-                .endsWith("preview restore cluster from "
+                .endsWith("preview restore keys * from "
                         + cluster.taken.getFirst().name());
     }
 
@@ -260,8 +260,8 @@ final class KeeperFaultsTest {
                         .host(host, data -> data.holds(2_000_000, 2_000_009, Shared.UNKNOWN)));
 
         assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
-                .contains("from after the keys were deleted")
-                .doesNotContain("may lose fewer writes");
+                .contains("from after the keys were deleted", "all writes since the deletion")
+                .doesNotContain("`recover cluster from");
 
         cluster.keys = 1000;
         bot.periods(1);

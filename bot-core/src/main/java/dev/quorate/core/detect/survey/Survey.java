@@ -441,40 +441,13 @@ public final class Survey {
                 .filter(one -> one.history() != History.SHARED && one.history() != History.ABANDONED)
                 .filter(one -> takenAt(one).isBefore(open.found().at()))
                 .filter(one ->
-                        ahead.contains(one) || !takenAt(one).isAfter(open.fork().notBefore()));
+                        ahead.contains(one) || !takenAt(one).isAfter(open.fork().notBefore()))
+                .filter(one -> !lacksKeysThatAreServed(one));
         return Stream.of(unplaced, chosen, ahead.stream()).flatMap(some -> some).findFirst();
     }
 
     private static Instant takenAt(Candidate restore) {
         return restore.reach().orElseThrow().snapshot().at();
-    }
-
-    /// Returns the restore of the data that a serving cluster has lost in a break, if the snapshots show that too.
-    /// Deleted keys need no restore of the cluster.
-    public Optional<RestoreReach> findRestoreBeforeLoss() {
-        var catalog = seen.catalog();
-        var newest = catalog.all().stream().filter(one -> !one.isReplayed()).findFirst();
-        var held = newest.filter(one -> !catalog.wasReplacedByRestore(one)).flatMap(catalog::findBeforeLoss);
-        if (choice.isEmpty() || (held.isEmpty() && choice.get().afterLoss().isEmpty())) {
-            return Optional.empty();
-        }
-        var best = choice.get().best();
-        var isMissing = seen.lineage().continuity().openBreak().isPresent()
-                ? !listRestoresOfLostData().isEmpty()
-                : best.snapshot().provenance().held().isPresent()
-                        && best.snapshot().provenance().keysLost().isEmpty();
-        return isMissing ? findRestore() : Optional.empty();
-    }
-
-    /// The restore that the serving cluster must be shown to have, before its loss can end. After a restore by hand,
-    /// that may be one with no higher revision than the cluster has.
-    public Optional<RestoreReach> findRestoreToCompare() {
-        return listRestoresOfLostData().stream()
-                .findFirst()
-                .or(() -> restores.stream()
-                        .filter(one -> one.history() == History.OURS)
-                        .map(one -> one.reach().orElseThrow())
-                        .findFirst());
     }
 
     /// The restores that have data which the serving cluster lacks, the best first.
@@ -502,7 +475,22 @@ public final class Survey {
         }
         var isFromFirstCluster =
                 first.history() == History.BEFORE_LOSS && second.location() instanceof Location.Serving;
-        return isFromFirstCluster || hasMoreThan(first, second.copy().get());
+        return isFromFirstCluster
+                ? !lacksKeysThatAreServed(first)
+                : hasMoreThan(first, second.copy().get());
+    }
+
+    /// Whether it is a snapshot from after a mass deletion, and the cluster has gone back to before that deletion.
+    private boolean lacksKeysThatAreServed(Candidate one) {
+        var open = seen.lineage().continuity().openBreak();
+        return open.isPresent()
+                && one.reach()
+                        .filter(reach -> !reach.usesLog())
+                        .flatMap(reach -> seen.catalog().findBeforeLoss(reach.snapshot()))
+                        .filter(full -> full.revision() <= open.get().fork().lastShared())
+                        .flatMap(full -> full.provenance().keysLost())
+                        .filter(lost -> lost.revision() > open.get().found().revision())
+                        .isPresent();
     }
 
     /// A snapshot of an emptied cluster has no more than a copy that may be from before the loss, unless `restore keys`

@@ -1,0 +1,92 @@
+package dev.quorate.core.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// An import has created 600 keys from revision 100 on, and an approved run has deleted them at 801 and 802.
+class IntendedDeletionsTest {
+    private static final ClusterId RESTORED = new ClusterId(9);
+    private static final List<PlannedDeletion> REVERT = List.of(
+            new PlannedDeletion(Scene.CLUSTER, 801, 300, 100, 802),
+            new PlannedDeletion(Scene.CLUSTER, 802, 300, 400, 802));
+    private static final Lineage LINEAGE = new Lineage(
+            List.of(Scene.CLUSTER, RESTORED),
+            Set.of(Scene.CLUSTER, RESTORED),
+            0,
+            Set.of(),
+            Map.of(),
+            new RecordedSnapshotUses(Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), REVERT));
+
+    private final IntendedDeletions intended = new IntendedDeletions(LINEAGE);
+
+    @ParameterizedTest
+    @CsvSource({"99, 45, 45", "399, 345, 45", "800, 645, 45", "801, 345, 45", "802, 45, 45"})
+    void a_count_loses_only_the_keys_that_it_had_and_the_run_deleted_later(long revision, long keys, long left) {
+        assertThat(intended.subtractFrom(new KeyCount(revision, keys), Optional.of(Scene.CLUSTER))
+                        .keys())
+                .isEqualTo(left);
+    }
+
+    @Test
+    void a_restore_that_repeats_the_revisions_has_other_keys() {
+        assertThat(intended.subtractFrom(new KeyCount(800, 645), Optional.of(RESTORED))
+                        .keys())
+                .isEqualTo(645);
+    }
+
+    @Test
+    void the_revert_alone_is_no_loss() {
+        assertThat(findSuspect(fall(800, 645, 801, 345), new KeyCount(830, 73), Optional.empty()))
+                .isEmpty();
+    }
+
+    @Test
+    void the_revert_hides_no_deletion_from_before_the_import() {
+        var wipe = fall(98, 500, 99, 0);
+
+        assertThat(findSuspect(wipe, new KeyCount(802, 0), Optional.empty())).contains(wipe);
+    }
+
+    @Test
+    void a_later_deletion_begins_where_the_history_shows_it_and_else_after_the_revert() {
+        var both = fall(800, 645, 833, 0);
+        var accident = fall(832, 75, 833, 0);
+
+        assertThat(findSuspect(both, both.after(), Optional.of(accident))).contains(accident);
+        assertThat(findSuspect(both, both.after(), Optional.empty())).contains(fall(802, 45, 833, 0));
+    }
+
+    @Test
+    void a_requested_snapshot_confirms_only_what_was_deleted_before_it() {
+        var purge = fall(900, 1000, 901, 100);
+        var accident = fall(950, 110, 951, 3);
+        var saved = new Snapshot(Scene.AT, "/saved.db", 1, "sum", 910)
+                .with(Provenance.OF_A_PLAN.withPurpose(Provenance.Purpose.REQUESTED));
+        var counted = saved.with(saved.provenance().withKeyCount(new KeyCount(910, 100)));
+
+        for (var snapshot : List.of(saved, counted)) {
+            assertThat(findSuspect(purge, new KeyCount(920, 100), Optional.of(purge), snapshot))
+                    .isEmpty();
+            assertThat(findSuspect(purge, accident.after(), Optional.of(accident), snapshot))
+                    .contains(accident);
+        }
+    }
+
+    private Optional<KeyFall> findSuspect(KeyFall fall, KeyCount now, Optional<KeyFall> last, Snapshot... snapshots) {
+        var catalog = new SnapshotCatalog(List.of(snapshots), Optional.empty(), LINEAGE, Scene.AT);
+        return intended.findSuspectPart(
+                fall, new KeyHistory(now, 0, Optional.of(fall), false, last), Scene.CLUSTER, catalog);
+    }
+
+    private static KeyFall fall(long from, long had, long to, long has) {
+        return new KeyFall(new KeyCount(from, had), new KeyCount(to, has), true);
+    }
+}
