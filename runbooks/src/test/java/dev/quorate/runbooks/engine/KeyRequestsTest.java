@@ -3,6 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
@@ -131,6 +132,16 @@ final class KeyRequestsTest {
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("ran.keys.journal", "ran.keys.undo");
         new KeyFolder(folder).deleteUnused(Set::of, written.plus(Duration.ofDays(8)));
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void a_journal_with_deletions_stays_for_good(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("ran.keys.journal"), "sent 7 0\nwritten 8\nsent 8 1 2\nwritten 9 2 5\n");
+
+        new KeyFolder(folder).deleteUnused(Set::of, Instant.MAX);
+
+        assertThat(KeyFolder.listDeletions(folder.resolve("ran.keys"), Scene.CLUSTER))
+                .containsExactly(new PlannedDeletion(Scene.CLUSTER, 9, 2, 5, 9));
     }
 
     @Test
