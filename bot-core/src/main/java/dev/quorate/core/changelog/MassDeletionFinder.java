@@ -54,13 +54,15 @@ public final class MassDeletionFinder {
             latestAt = start.at();
         }
 
-        /// Many keys at once, after a pause or after a few single ones, are a deletion of their own.
+        /// Many keys at once, after a pause or after a few single ones, are a deletion of their own. So are single
+        /// ones after many at once.
         boolean endsBefore(long step, Instant at) {
             excess =
                     Math.max(0, excess - Math.abs(Duration.between(latestAt, at).toMillis()) / MILLIS_PER_KEY);
             latestAt = at;
             return (excess == 0 && at.isAfter(deepest.at().plus(START_GRACE)))
                     || at.isAfter(deepestAt.plus(step >= MIN_KEYS ? MAX_PAUSE_BEFORE_BULK : MAX_PAUSE))
+                    || (step == 1 && largestStep >= MIN_KEYS)
                     || (step >= MIN_KEYS && largestStep == 1 && deepest.keys() < MIN_KEYS);
         }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The deletions that people meant: those of approved runs, and those before a snapshot that somebody asked for. Counts
-/// of keys pass through here before they are compared, so that such a deletion is no loss, and hides no other.
+/// of keys pass through here before they are compared, so that such a deletion is no loss, and a later one still shows.
 record IntendedDeletions(Lineage lineage) {
 
     /// Returns the count without those of its keys that approved runs have deleted later.
@@ -78,21 +78,27 @@ record IntendedDeletions(Lineage lineage) {
     }
 
     /// The search may have taken an intended deletion and a later one for one, or have found only the first.
-    private static Optional<KeyFall> findFallFrom(KeyCount before, KeyFall whole, KeyHistory history) {
+    private Optional<KeyFall> findFallFrom(KeyCount before, KeyFall whole, KeyHistory history) {
         if (!before.isHalvedAt(history.now())) {
             return Optional.empty();
         }
-        var last = history.lastRequest().filter(one -> one.before().revision() >= before.revision());
+        var last = history.lastRequest()
+                .filter(one -> one.before().revision() >= before.revision() && !endsWithPlanned(one));
         if (last.isPresent()) {
             var hasTakenAll = 10 * last.get().before().keys() >= 9 * before.keys();
             return hasTakenAll
                     ? last
                     : Optional.of(new KeyFall(before, last.get().after(), true));
         }
-        if (before.revision() < whole.after().revision()) {
+        if (before.revision() < whole.after().revision() && !endsWithPlanned(whole)) {
             return Optional.of(new KeyFall(before, whole.after(), whole.isInBulk()));
         }
         return before.isLostAt(history.now()) ? Optional.of(new KeyFall(before, history.now())) : Optional.empty();
+    }
+
+    private boolean endsWithPlanned(KeyFall fall) {
+        return lineage.snapshots().deletions().stream()
+                .anyMatch(one -> one.revision() == fall.after().revision());
     }
 
     /// Whether a snapshot with an earlier cluster id is of the history that a restore has gone on with.

@@ -58,19 +58,21 @@ public record KeyLoss(
                 .filter(fall -> fall.isInBulk()
                         && history.filter(KeyHistory::hasNamespaces).isEmpty());
         return Stream.concat(history.flatMap(KeyHistory::fall).stream(), byRange.stream())
-                .map(fall -> startAfterIntended(fall, searched))
+                .flatMap(fall -> dropIntended(fall, searched).stream())
                 .max(Comparator.comparing(KeyFall::isInBulk));
     }
 
-    /// Only the history tells where a deletion began that has followed an intended one, so that is worth remembering.
-    private static KeyFall startAfterIntended(KeyFall fall, ClusterState searched) {
-        if (!(searched.health() instanceof ClusterHealth.Clear health)) {
-            return fall;
+    /// An intended deletion must not replace the note of an earlier one. And only the history tells where a deletion
+    /// began that has followed it. Any other fall keeps its counts, because readers subtract the planned keys.
+    private static Optional<KeyFall> dropIntended(KeyFall fall, ClusterState searched) {
+        var history = history(searched);
+        if (history.isEmpty() || !(searched.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.of(fall);
         }
-        return history(searched)
-                .flatMap(history -> findSuspectPart(fall, history, health.id(), searched))
-                .filter(part -> part.before().revision() > fall.before().revision())
-                .orElse(fall);
+        return findSuspectPart(fall, history.get(), health.id(), searched)
+                .map(part -> part.before().revision() > fall.before().revision()
+                        ? part
+                        : new KeyFall(fall.before(), part.after(), part.isInBulk()));
     }
 
     /// Returns the deletion that the cluster shows now, or that the watch saw before this span's history ended.
@@ -137,12 +139,13 @@ public record KeyLoss(
     }
 
     /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or
-    /// the one from whose later data it was restored.
+    /// one from whose later data it was restored, in one step or in several.
     static boolean isInHistoryOf(ClusterId cluster, ClusterId then, long revision, ClusterState seen) {
         return cluster.equals(then)
                 || findRestoreSource(cluster, seen)
-                        .filter(source -> source.provenance().cluster().equals(Optional.of(then))
-                                && revision <= source.revision())
+                        .filter(source -> revision <= source.revision())
+                        .flatMap(source -> source.provenance().cluster())
+                        .filter(last -> last.equals(then) || seen.lineage().supersedes(last, then))
                         .isPresent();
     }
 

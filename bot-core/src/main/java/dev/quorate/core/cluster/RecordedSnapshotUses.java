@@ -30,7 +30,7 @@ public record RecordedSnapshotUses(
     ///
     /// - `cluster`: the last id whose history has it
     /// - `created`: the revision that created the oldest of them
-    /// - `lastOfRun`: the last revision at which that run has deleted keys
+    /// - `lastOfRun`: the last revision at which that run, or its abort, has deleted keys
     public record PlannedDeletion(ClusterId cluster, long revision, long keys, long created, long lastOfRun) {
 
         /// Whether data with this revision and cluster id has the keys. A restore that goes back before the deletion

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.ChangeLogState.Span;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import java.util.function.Predicate;
 /// - `endsAtDeletion`: the log goes on, with a mass deletion
 public record RestoreReach(
         Snapshot snapshot, long revision, Optional<Instant> at, BotCommand command, boolean endsAtDeletion) {
+
+    private static final Duration ONE_SITTING = Duration.ofMinutes(1);
 
     /// The last revision that has the keys, and when their deletion began.
     private record Stop(long revision, Optional<Instant> at) {}
@@ -132,12 +135,24 @@ public record RestoreReach(
                 && !between.getFirst().isInBulk()
                 && between.stream().anyMatch(tookMost);
         var large = between.stream()
-                .filter(followsQueue ? tookMost : one -> 10 * one.keys() >= lost)
+                .filter(followsQueue ? tookMost : one -> 10 * countFrom(one, between) >= lost)
                 .toList();
         return large.stream()
                 .filter(one -> one.undoneUntil() == 0)
                 .findFirst()
                 .or(() -> large.reversed().stream().findFirst());
+    }
+
+    /// Somebody who deletes one prefix after another may begin with a small one, so the bulks that follow soon count
+    /// too.
+    private static long countFrom(ChangeLogState.Deletion first, List<ChangeLogState.Deletion> all) {
+        return all.stream()
+                .filter(one -> one.equals(first)
+                        || (first.isInBulk()
+                                && one.before() > first.before()
+                                && one.at().isBefore(first.at().plus(ONE_SITTING))))
+                .mapToLong(ChangeLogState.Deletion::keys)
+                .sum();
     }
 
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.

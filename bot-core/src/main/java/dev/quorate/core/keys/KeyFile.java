@@ -142,7 +142,6 @@ final class KeyFile implements Closeable {
         return places.size();
     }
 
-    /// Whether the key has a Kubernetes object on either side.
     long createRevisionOf(int number) {
         return places.get(number).createRevision();
     }
@@ -153,6 +152,7 @@ final class KeyFile implements Closeable {
         return (isUndo ? place.replaced() : place.written()) == NO_RECORD;
     }
 
+    /// Whether the key has a Kubernetes object on either side.
     boolean isObject(int number) {
         return places.get(number).isObject();
     }

@@ -48,16 +48,19 @@ public record KeyFolder(Path path) {
 
     /// Returns the transactions in which the run of this file has deleted keys, also in an abort.
     public static List<PlannedDeletion> listDeletions(Path file, ClusterId cluster) throws IOException {
-        var deleting =
-                listWritten(file).stream().filter(one -> one.deleted() > 0).toList();
-        return deleting.stream()
-                .map(one -> new PlannedDeletion(
-                        cluster,
-                        one.revision(),
-                        one.deleted(),
-                        one.created(),
-                        deleting.getLast().revision()))
-                .toList();
+        var deletions = new ArrayList<PlannedDeletion>();
+        for (var journal : List.of(journalOf(file), undoJournalOf(file))) {
+            var deleting = KeyJournal.listWritten(journal).stream()
+                    .filter(one -> one.deleted() > 0)
+                    .toList();
+            deleting.forEach(one -> deletions.add(new PlannedDeletion(
+                    cluster,
+                    one.revision(),
+                    one.deleted(),
+                    one.created(),
+                    deleting.getLast().revision())));
+        }
+        return deletions;
     }
 
     private static List<KeyJournal.Written> listWritten(Path file) throws IOException {

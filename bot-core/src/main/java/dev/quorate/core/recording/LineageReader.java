@@ -154,13 +154,13 @@ public final class LineageReader {
         void add(StoredTrail.NewId change) {
             addServingId(change.before());
             currentFamily.add(change.after());
-            setCurrentId(change.after());
             carryDeletions(change.after(), Long.MAX_VALUE);
+            setCurrentId(change.after());
         }
 
-        /// The cluster with the new id has the deletions up to the revision from which it goes on.
+        /// The cluster with the new id has the deletions of the present one, up to the revision from which it goes on.
         private void carryDeletions(ClusterId id, long revision) {
-            deletions.replaceAll(one -> one.revision() <= revision
+            deletions.replaceAll(one -> one.cluster().equals(idHistory.getLast()) && one.revision() <= revision
                     ? new PlannedDeletion(id, one.revision(), one.keys(), one.created(), one.lastOfRun())
                     : one);
         }

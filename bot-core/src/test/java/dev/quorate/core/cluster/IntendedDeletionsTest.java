@@ -49,6 +49,51 @@ class IntendedDeletionsTest {
     }
 
     @Test
+    void a_queue_that_drains_after_the_revert_is_no_deletion_in_bulk() {
+        var revert = fall(790, 1000, 801, 700);
+
+        assertThat(findSuspect(revert, new KeyCount(1200, 8), Optional.of(revert)))
+                .map(KeyFall::isInBulk)
+                .contains(false);
+    }
+
+    @Test
+    void the_watch_keeps_no_note_of_the_revert_that_could_replace_an_earlier_one() {
+        var revert = fall(800, 645, 801, 345);
+        var history = new KeyHistory(new KeyCount(802, 45), 0, Optional.of(revert));
+
+        assertThat(KeyLoss.confirmFall(revert, observe(history))).contains(revert);
+        assertThat(KeyLoss.confirmFall(revert, observe(history).with(LINEAGE))).isEmpty();
+    }
+
+    @Test
+    void a_cluster_has_the_history_of_two_restores_up_to_the_restored_revision() {
+        var third = new ClusterId(10);
+        var source = new Snapshot(Scene.AT, "/source.db", 1, "sum", 900).with(Provenance.OF_A_PLAN.from(RESTORED));
+        var ids = List.of(Scene.CLUSTER, RESTORED, third);
+        var seen = Scene.of(1)
+                .snapshot(source)
+                .state()
+                .with(new Lineage(
+                        ids,
+                        Set.copyOf(ids),
+                        0,
+                        Set.of(),
+                        Map.of(),
+                        new RecordedSnapshotUses(Map.of(), Optional.of("source.db"))));
+
+        assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 900, seen)).isTrue();
+        assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 901, seen)).isFalse();
+    }
+
+    private static ClusterState observe(KeyHistory history) {
+        var contents = new Contents(Optional.empty(), Optional.empty(), Optional.of(history), Optional.empty());
+        return Scene.of(1)
+                .exam(new Examination(Map.of(), Map.of(Scene.client(1), Vitals.NONE.holding(contents)), List.of()))
+                .state();
+    }
+
+    @Test
     void the_revert_hides_no_deletion_from_before_the_import() {
         var wipe = fall(98, 500, 99, 0);
 

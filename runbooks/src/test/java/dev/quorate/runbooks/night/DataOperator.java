@@ -127,20 +127,35 @@ final class DataOperator {
     /// Only people know that a purge is meant, so the bot may call until they have confirmed it.
     private void work(DataNight.Step step) {
         live(step);
-        if (step == DataNight.Step.REVERTED_IMPORT) {
-            var revert = REVERT.matcher(ask("changes " + DataClients.IMPORTED, line -> room.isAnswer(line, "answer")));
-            if (revert.find()) {
-                runOrdinary(revert.group(1));
-            } else {
-                deadEnds.add("dead end: `changes` has no command for the import");
+        switch (step) {
+            case REVERTED_IMPORT -> revertImport();
+            case PURGE -> {
+                runOrdinary("save snapshot");
+                var _ = room.takeCalls();
             }
-        } else if (step == DataNight.Step.PURGE) {
-            runOrdinary("save snapshot");
-            var _ = room.takeCalls();
-        } else if (step == DataNight.Step.RESTART) {
-            runOrdinary("restart members");
+            case RESTART -> runOrdinary("restart members");
+            case WRITE,
+                    ORDER,
+                    SNAPSHOT,
+                    RETENTION,
+                    COMPACT,
+                    COPY_DISKS,
+                    BOT_RESTART,
+                    LARGE_TRANSACTIONS,
+                    QUEUE,
+                    DISKS_DIE,
+                    DISKS_EMPTIED -> {}
         }
         judgeCalls();
+    }
+
+    private void revertImport() {
+        var revert = REVERT.matcher(ask("changes " + DataClients.IMPORTED, line -> room.isAnswer(line, "answer")));
+        if (revert.find()) {
+            runOrdinary(revert.group(1));
+        } else {
+            deadEnds.add("dead end: `changes` has no command for the import");
+        }
     }
 
     private void runOrdinary(String command) {

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -155,11 +157,15 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     private List<Cure> adviseRestoreThenRevert(WayOut.RestoreThenRevert both) {
         var withKeys = both.withKeys();
         var earlier = both.earlier().source();
+        var isTooLarge = withKeys.snapshot().keyCount().map(KeyCount::keys).orElse(0L) > DeletedKeys.MAX_KEYS;
         var revert = new Cure.Command(
                 "Most keys were deleted after revision " + withKeys.revision()
-                        + ", and that restore leaves them deleted."
-                        + " Only if that was a mistake, bring them back afterwards. That keeps all later writes, and"
-                        + " leaves out keys with a lease.",
+                        + ", and that restore leaves them deleted. Only if that was a mistake, bring them back"
+                        + " afterwards. That overwrites no key, and leaves out keys with a lease."
+                        + (isTooLarge
+                                ? " One plan takes at most " + DeletedKeys.MAX_KEYS
+                                        + " keys, so ask for one prefix at a time."
+                                : ""),
                 withKeys.restoreKeys());
         var goBack = new Cure.Command(
                 "Or, instead of both, go back to "
