@@ -145,7 +145,7 @@ final class MaintenanceCallsTest {
         var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1)));
 
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
-                .contains(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall));
+                .contains(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall, Optional.empty()));
         try (var guest = as(Users.GUEST)) {
             assertThat(guest.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()
@@ -154,7 +154,7 @@ final class MaintenanceCallsTest {
         }
         does(new EtcdCall.Compact(32));
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
-                .contains(new KeyHistory(new KeyCount(36, 2), 32, fall, false, fall));
+                .contains(new KeyHistory(new KeyCount(36, 2), 32, fall, false, fall, Optional.empty()));
         does(new EtcdCall.Compact(33));
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
                 .contains(new KeyHistory(new KeyCount(36, 2), 33, Optional.empty()));

@@ -26,7 +26,8 @@ public record KeyLoss(
         var copies = new Copies(seen, health);
         var recorded = findRecordedDeletion(seen, health.id()).map(Past.Deletion::fall);
         return history(seen)
-                .flatMap(history -> Stream.concat(history.fall().stream(), recorded.stream())
+                .flatMap(history -> Stream.of(history.fall(), recorded, history.earlier())
+                        .flatMap(Optional::stream)
                         .flatMap(fall -> findSuspectPart(fall, history, health.id(), seen).stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
                         .max(Comparator.comparing(KeyFall::isInBulk))

@@ -58,9 +58,10 @@ final class MassDeletionSearch {
         for (var back = 1L; now.revision() - back > oldest; back *= stride) {
             var _ = countKeysAt(now.revision() - back);
         }
-        var fall = findLastBulkDeletion().or(() -> findGradualLoss().filter(_ -> !sawRoutineDeletes));
+        var fall = findLastBulkDeletion(now).or(() -> findGradualLoss().filter(_ -> !sawRoutineDeletes));
         var last = fall.flatMap(_ -> findLastRequest());
-        return new KeyHistory(now, compactRevision, fall, hasNamespaces(), last);
+        var earlier = fall.filter(KeyFall::isInBulk).flatMap(found -> findLastBulkDeletion(found.before()));
+        return new KeyHistory(now, compactRevision, fall, hasNamespaces(), last, earlier);
     }
 
     private Optional<KeyFall> findLastRequest() {
@@ -71,9 +72,10 @@ final class MassDeletionSearch {
                 .filter(this::isMassDeletion);
     }
 
-    private Optional<KeyFall> findLastBulkDeletion() {
-        var low = now;
-        for (var high : List.copyOf(counts.descendingMap().values())) {
+    private Optional<KeyFall> findLastBulkDeletion(KeyCount end) {
+        var low = end;
+        for (var high : List.copyOf(
+                counts.headMap(end.revision(), false).descendingMap().values())) {
             if (high.isHalvedAt(now)) {
                 var fall = findBulkDeletion(high, low);
                 if (fall.isPresent()) {

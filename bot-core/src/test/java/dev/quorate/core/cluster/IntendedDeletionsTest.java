@@ -6,7 +6,9 @@ import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,9 +97,16 @@ class IntendedDeletionsTest {
 
     @Test
     void the_revert_hides_no_deletion_from_before_the_import() {
-        var wipe = fall(98, 500, 99, 0);
+        LongUnaryOperator keysAt = revision -> {
+            var imported = Math.clamp(revision - 99, 0, 600) - 300 * Math.clamp(revision - 800, 0, 2);
+            return revision < 99 ? 2000 : 5 + imported;
+        };
+        var history =
+                KeyHistory.read(new KeyCount(802, 5), 0, revision -> OptionalLong.of(keysAt.applyAsLong(revision)));
 
-        assertThat(findSuspect(wipe, new KeyCount(802, 0), Optional.empty())).contains(wipe);
+        assertThat(KeyLoss.in(observe(history).with(LINEAGE)))
+                .map(KeyLoss::fall)
+                .contains(fall(98, 2000, 99, 5));
     }
 
     @Test
@@ -128,7 +137,7 @@ class IntendedDeletionsTest {
     private Optional<KeyFall> findSuspect(KeyFall fall, KeyCount now, Optional<KeyFall> last, Snapshot... snapshots) {
         var catalog = new SnapshotCatalog(List.of(snapshots), Optional.empty(), LINEAGE, Scene.AT);
         return intended.findSuspectPart(
-                fall, new KeyHistory(now, 0, Optional.of(fall), false, last), Scene.CLUSTER, catalog);
+                fall, new KeyHistory(now, 0, Optional.of(fall), false, last, Optional.empty()), Scene.CLUSTER, catalog);
     }
 
     private static KeyFall fall(long from, long had, long to, long has) {
