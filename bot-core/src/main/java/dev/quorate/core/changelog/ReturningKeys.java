@@ -25,7 +25,10 @@ public final class ReturningKeys {
     private final KeyNameSet names = new KeyNameSet();
     private final KeyNameSet values = new KeyNameSet();
     private final Set<Long> back = new HashSet<>();
-    private long deleted;
+    /// Only the waves that were followed so far count, because a later one may take keys that were never missing
+    /// before.
+    private final Set<Long> deleted = new HashSet<>();
+
     private long lastBack;
     private long nextRevision;
 
@@ -43,13 +46,13 @@ public final class ReturningKeys {
     /// Notes the key if this change is a part of the loss.
     public void noteDeleted(KeyChange change, LeasedKeys leased) throws IOException {
         var fields = KeyValueFields.of(change.stored());
-        if (change.isDeletion()
-                && deletions.stream()
-                        .anyMatch(one -> one.before() < change.revision() && change.revision() <= one.last())
-                && !leased.note(fields)
-                && names.add(fields.name())) {
-            deleted++;
+        if (change.isDeletion() && isInWave(change) && !leased.note(fields)) {
+            var _ = names.add(fields.name());
         }
+    }
+
+    private boolean isInWave(KeyChange change) {
+        return deletions.stream().anyMatch(one -> one.before() < change.revision() && change.revision() <= one.last());
     }
 
     public void readValuesIn(Path snapshot) throws IOException {
@@ -62,7 +65,10 @@ public final class ReturningKeys {
             var name = KeyNameSet.hash(fields.name());
             if (change.isDeletion()) {
                 back.remove(name);
-            } else if (values.contains(fields.nameAndValue())) {
+                if (isInWave(change)) {
+                    deleted.add(name);
+                }
+            } else if (deleted.contains(name) && values.contains(fields.nameAndValue())) {
                 back.add(name);
             } else if (change.revision() < lastDeletion) {
                 values.add(fields.nameAndValue());
@@ -70,13 +76,17 @@ public final class ReturningKeys {
         }
         if (change.endsRevision()) {
             nextRevision = change.revision() + 1;
-            lastBack = deleted > 0 && 100L * back.size() >= BACK_PERCENT * deleted ? change.revision() : lastBack;
+            lastBack = !deleted.isEmpty() && 100L * back.size() >= (long) BACK_PERCENT * deleted.size()
+                    ? change.revision()
+                    : lastBack;
         }
     }
 
     /// Returns the deletions, each with the revision until which its keys were back.
     public List<Deletion> listDeletions() {
-        var until = lastBack > 0 && 100L * back.size() >= GONE_PERCENT * deleted ? Deletion.STILL_UNDONE : lastBack;
+        var until = lastBack > 0 && 100L * back.size() >= (long) GONE_PERCENT * deleted.size()
+                ? Deletion.STILL_UNDONE
+                : lastBack;
         return deletions.stream()
                 .map(one -> new Deletion(
                         one.cluster(), one.before(), one.last(), one.keys(), one.at(), until > one.last() ? until : 0))

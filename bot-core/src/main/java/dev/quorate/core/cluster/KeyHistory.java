@@ -11,8 +11,8 @@ import java.util.function.LongFunction;
 /// - `hasNamespaces`: a search has seen that Kubernetes still has its namespace `default`
 /// - `lastRequest`: the deletion in bulk after which there were never again twice as many keys as now. `fall` may begin
 ///   with earlier ones
-/// - `earlier`: a deletion in bulk before `fall`, whose keys have not come back either. It matters if `fall` was
-/// intended
+/// - `earlier`: a deletion in bulk before `fall`, whose keys have not come back either. It matters if
+///   `fall` was intended
 public record KeyHistory(
         KeyCount now,
         long compacted,

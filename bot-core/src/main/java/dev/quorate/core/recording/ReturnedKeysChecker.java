@@ -93,11 +93,12 @@ public final class ReturnedKeysChecker {
         return seen;
     }
 
-    /// A cluster with far fewer keys certainly lacks some.
+    /// A cluster with far fewer keys than a snapshot certainly lacks some. The change log may have deleted them too.
     private static boolean mayBeBack(RestoreReach reach, HistoryBreak open, ClusterState seen) {
         var snapshot = reach.snapshot();
         var now = KeyLoss.history(seen).map(KeyHistory::now);
         var lacksKeys = now.isPresent()
+                && !reach.usesLog()
                 && snapshot.keyCount().filter(had -> had.isHalvedAt(now.get())).isPresent();
         return !lacksKeys
                 && snapshot.provenance()

@@ -73,7 +73,11 @@ final class DataClients {
         hasDeletedByMistake |= etcd.write(data -> data.deletePrefix(prefix));
     }
 
-    /// People know that, and the bot cannot.
+    /// Every deletion by mistake takes the settings. People see that, and the bot cannot know it.
+    boolean haveSettings() {
+        return !listKeys(SETTINGS).isEmpty();
+    }
+
     boolean hasDeletedByMistake() {
         return hasDeletedByMistake;
     }

@@ -140,6 +140,25 @@ class DataNightsTest {
         assertThat(verdict.events()).containsSubsequence("ran: restore cluster, done", "ran: restore keys, done");
     }
 
+    @Test
+    void a_restore_by_hand_has_all_data_although_the_last_snapshot_had_a_backlog() {
+        var verdict = DataOperator.play(DataNight.draw(1461000164));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
+    @Test
+    void a_second_deletion_that_takes_more_keys_is_undone_from_its_own_beginning() {
+        play(
+                RetentionPolicy.keepLast(2),
+                new Accident(List.of(Step.WRITE), Kind.PREFIX_DELETED, List.of(Step.ORDER, Step.ORDER), Repair.ADVICE),
+                new Accident(
+                        List.of(Step.LARGE_TRANSACTIONS, Step.WRITE, Step.WRITE),
+                        Kind.ALL_KEYS_DELETED,
+                        List.of(Step.SNAPSHOT, Step.ORDER, Step.DISKS_DIE),
+                        Repair.ADVICE));
+    }
+
     private static Verdict play(RetentionPolicy keep, Accident... accidents) {
         var schedule = new SnapshotSchedule(Duration.ofHours(1), keep, Optional.of(ChangeLogSettings.DEFAULT));
         var verdict =

@@ -46,6 +46,9 @@ final class DataOperator {
     /// The first rebuild after keys were deleted by mistake. It is judged once the advice has ended.
     private Optional<Rebuild> unjudged = Optional.empty();
 
+    /// Whether the last advice has named `restore keys` as a second step.
+    private boolean hasSecondStep;
+
     private record Rebuild(String command, List<Copy> copies) {}
 
     /// What `restore cluster from WORD` is to give.
@@ -253,7 +256,7 @@ final class DataOperator {
             return diagnosed;
         }
         var answer = askForSnapshots();
-        if (answer.contains("If the deletion was not intended") && !clients.hasDeletedByMistake()) {
+        if (answer.contains("If the deletion was not intended") && clients.haveSettings()) {
             return List.of();
         }
         var offered = readAdvice(answer);
@@ -278,7 +281,8 @@ final class DataOperator {
                 .ifPresent(loss -> served().ifPresent(values -> judge.judgeReportOfLoss(loss.group(), values)));
         var step = Operator.findNextStep(answer).replace("preview ", "");
         var keys = KEYS.matcher(step);
-        if (!keys.find()) {
+        hasSecondStep = keys.find();
+        if (!hasSecondStep) {
             return Instruction.in(step, true);
         }
         var earlier = Instruction.in(step.substring(0, keys.start()), true);
@@ -334,7 +338,7 @@ final class DataOperator {
         } else if (after.isPresent()
                 && outcome.equals("done")
                 && REPLACES_DATA.matcher(command).matches()) {
-            if (clients.hasDeletedByMistake()) {
+            if (hasSecondStep || clients.hasDeletedByMistake()) {
                 unjudged = unjudged.or(() -> Optional.of(new Rebuild(command, copies)));
             } else {
                 judge.judgeChoice(
