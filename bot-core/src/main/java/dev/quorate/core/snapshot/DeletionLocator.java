@@ -7,6 +7,7 @@ import dev.quorate.core.changelog.ReturningKeys;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.cluster.ChangeLogState.Span;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -19,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds where a loss of keys began, once two counts have shown it. The recorder's own list is not enough: etcd reports
+/// Finds where a loss of keys began, once two counts have shown it, or it has happened twice. The recorder's own list
+/// is not enough: etcd reports
 /// the end of a lease like any deletion, and a new bot has no such list. While the loss is open, it
 /// also looks for the return of those keys.
 final class DeletionLocator {
@@ -66,7 +68,8 @@ final class DeletionLocator {
         if (base == null) {
             return;
         }
-        var fall = RestoreReach.findCountedFall(base, seen);
+        var fall = RestoreReach.findCountedFall(base, seen)
+                .or(() -> findRepeatedFall(base, seen.schedule().changeLog()));
         var stretch = catalog.stretches().reversed().stream()
                 .filter(one -> one.bases().stream().map(Snapshot::fileName).anyMatch(base.fileName()::equals))
                 .findFirst();
@@ -88,6 +91,22 @@ final class DeletionLocator {
             follow(keys.get(), stretch.get());
             log.note(new Located(span, fall.get(), keys.get().listDeletions()));
         }
+    }
+
+    /// Two deletions that have each taken most keys need no second count. Only a reading tells whether the keys were
+    /// back in between, and so which of the two is still to be undone.
+    private static Optional<KeyFall> findRepeatedFall(Snapshot base, ChangeLogState state) {
+        var had = base.keyCount().orElse(null);
+        var span = state.findSpanOf(base).orElse(null);
+        if (had == null || span == null) {
+            return Optional.empty();
+        }
+        var large = state.deletions().stream()
+                .filter(one -> span.contains(one) && one.before() >= base.revision() && 2 * one.keys() > had.keys())
+                .toList();
+        return large.size() < 2
+                ? Optional.empty()
+                : Optional.of(new KeyFall(had, new KeyCount(large.getLast().last(), 0)));
     }
 
     private void begin(Snapshot base, ChangeLogCatalog.Stretch stretch, KeyFall fall) throws IOException {

@@ -33,6 +33,11 @@ final class DataJudge {
     /// The keys that clients create only to delete them soon.
     private final Set<String> shortLived = new HashSet<>();
 
+    /// The order in which the keys were first written, and in which the values were.
+    private final Map<String, Integer> keyOrder = new HashMap<>();
+
+    private final Map<String, Integer> valueOrder = new HashMap<>();
+
     private final Map<String, Promise> promises = new LinkedHashMap<>();
     /// The first of each kind.
     private final Map<Kind, String> violations = new LinkedHashMap<>();
@@ -80,6 +85,8 @@ final class DataJudge {
     /// A client has written this on purpose. An empty value is a deletion.
     void noteWrite(String key, Optional<String> value) {
         histories.computeIfAbsent(key, _ -> new History()).add(value);
+        value.ifPresent(written -> valueOrder.putIfAbsent(written, valueOrder.size()));
+        keyOrder.putIfAbsent(key, valueOrder.size() - 1);
     }
 
     /// Their absence alone makes no copy better, because no snapshot can know that its backlog was finished later.
@@ -188,8 +195,16 @@ final class DataJudge {
                         + countLacking(copy.values()) + " and is newer in " + countNewer(copy.values(), kept));
     }
 
+    /// A copy from before a key was created gets no credit for lacking it, although the key was deleted later.
     private boolean covers(Map<String, String> copy, Map<String, String> kept) {
-        return countNewer(kept, copy) == 0 && listLasting().anyMatch(key -> rankIn(copy, key) > rankIn(kept, key));
+        var age = copy.values().stream()
+                .mapToInt(value -> valueOrder.getOrDefault(value, -1))
+                .max()
+                .orElse(-1);
+        return countNewer(kept, copy) == 0
+                && listLasting()
+                        .filter(key -> keyOrder.getOrDefault(key.getKey(), 0) <= age)
+                        .anyMatch(key -> rankIn(copy, key) > rankIn(kept, key));
     }
 
     private long countNewer(Map<String, String> one, Map<String, String> other) {

@@ -43,7 +43,8 @@ class DataNightsTest {
                 1121000232,
                 1121000286,
                 1121000326,
-                1121000355
+                1121000355,
+                1177300131
             })
     void the_bot_advises_the_best_copy_in_a_rare_night(long seed) {
         var verdict = DataOperator.play(DataNight.drawWithoutWork(seed));
@@ -51,9 +52,10 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
-    @Test
-    void after_each_of_two_accidents_the_bot_advises_the_best_copy() {
-        var failed = LongStream.range(DataNight.FIRST_SEED, DataNight.FIRST_SEED + COUNT)
+    @ParameterizedTest
+    @ValueSource(longs = {DataNight.FIRST_SEED, DataNight.FIRST_ORDINARY_SEED})
+    void the_bot_advises_the_best_copy_after_accidents_and_raises_no_alarm_without(long firstSeed) {
+        var failed = LongStream.range(firstSeed, firstSeed + COUNT)
                 .parallel()
                 .mapToObj(seed -> DataOperator.play(DataNight.draw(seed)))
                 .filter(verdict -> !verdict.violations().isEmpty())
