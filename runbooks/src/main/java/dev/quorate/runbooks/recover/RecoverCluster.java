@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -28,6 +29,7 @@ import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -262,9 +264,10 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     /// A snapshot or a backup may have more than any member, and then only the diagnosis explains the choice.
     private static Remedy adviseOtherSource(ClusterWithoutQuorum cluster) {
-        return cluster.survey()
-                .findAdvisedMember()
-                .map(best -> Remedy.ofCommand(
+        var survey = cluster.survey();
+        var source =
+                survey.wayOut() instanceof WayOut.ReadVolume(var pod) ? Optional.of(pod) : survey.findAdvisedMember();
+        return source.map(best -> Remedy.ofCommand(
                         cluster.describeSurvivors(), new RebuildCommands(cluster.seen()).recover(best)))
                 .orElseGet(Remedy::diagnose);
     }

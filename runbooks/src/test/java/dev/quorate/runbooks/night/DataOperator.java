@@ -2,6 +2,7 @@ package dev.quorate.runbooks.night;
 
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.runbooks.night.DataJudge.Copy;
+import dev.quorate.runbooks.snapshot.ModelCluster;
 import dev.quorate.runbooks.snapshot.ModelData;
 import java.time.Duration;
 import java.time.Instant;
@@ -396,7 +397,9 @@ final class DataOperator {
     private List<Copy> listCopiesOfBot() {
         var copies = new ArrayList<Copy>();
         stage.etcd.readSnapshots().forEach((name, data) -> copies.add(new Copy(name, DataClients.valuesOf(data))));
-        for (var moment : stage.etcd.readLog()) {
+        // The model also notes what `changes` has read of etcd's history, and nobody can restore that.
+        var logged = night.schedule().changeLog().isPresent() ? stage.etcd.readLog() : List.<ModelCluster.Logged>of();
+        for (var moment : logged) {
             var name = "the log at revision " + moment.data().revision() + " of " + moment.at();
             copies.add(new Copy(name, DataClients.valuesOf(moment.data())));
         }

@@ -69,7 +69,7 @@ final class SnapshotHistory {
         bot.periods(1);
         ordinaryDays();
         settle();
-        assertThat(bot.room).noneMatch(text -> text.contains("may have lost data"));
+        assertThat(bot.room).noneMatch(text -> text.contains("I never delete"));
         for (var losses = 1 + random.nextInt(4); losses > 0; losses--) {
             checkLatest();
             lossAndRescue(pick(List.of(Loss.values())));
@@ -117,7 +117,7 @@ final class SnapshotHistory {
                         .doesNotContainAnyElementsOf(badData);
         }
         assertThat(bot.answer("snapshots")).contains(advised.name());
-        assertThat(bot.room.subList(told, bot.room.size())).anyMatch(text -> text.contains("may have lost data"));
+        assertThat(bot.room.subList(told, bot.room.size())).anyMatch(text -> text.contains("I never delete"));
         if (loss == Loss.SUDDEN || loss == Loss.WIPE) {
             assertThat(advised).isEqualTo(good);
         } else {

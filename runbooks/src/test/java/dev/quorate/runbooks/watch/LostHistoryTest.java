@@ -325,7 +325,10 @@ final class LostHistoryTest {
         IntStream.of(1, 2, 3).forEach(machines::emptyDisk);
 
         assertThat(ask("diagnose"))
-                .containsSubsequence("restore cluster from " + good, "restore cluster from " + newestSnapshot());
+                .containsSubsequence(
+                        "restore cluster from " + newestSnapshot(),
+                        "restore keys * from " + good,
+                        "restore cluster from " + good);
         assertThat(ask("preview restore cluster from latest"))
                 .containsSubsequence("could mean two things", good, newestSnapshot());
     }
