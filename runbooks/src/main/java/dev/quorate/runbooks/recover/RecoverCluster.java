@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.survey.RebuildCommands;
-import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -29,9 +28,9 @@ import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Recovers a cluster that has lost its quorum. Source: `etcd disaster recovery on CoreOS Container Linux`. If a
 /// majority still has its data and was only stopped, all members are started together, which loses nothing. Otherwise
@@ -265,9 +264,11 @@ public final class RecoverCluster extends BuiltInRunbook {
     /// A snapshot or a backup may have more than any member, and then only the diagnosis explains the choice.
     private static Remedy adviseOtherSource(ClusterWithoutQuorum cluster) {
         var survey = cluster.survey();
-        var source =
-                survey.wayOut() instanceof WayOut.ReadVolume(var pod) ? Optional.of(pod) : survey.findAdvisedMember();
-        return source.map(best -> Remedy.ofCommand(
+        return Stream.concat(survey.findAdvisedMember().stream(), survey.unreadVolumes().stream())
+                .filter(host ->
+                        SurvivingMember.findAt(host, cluster.survivors()).isPresent())
+                .findFirst()
+                .map(best -> Remedy.ofCommand(
                         cluster.describeSurvivors(), new RebuildCommands(cluster.seen()).recover(best)))
                 .orElseGet(Remedy::diagnose);
     }

@@ -106,14 +106,14 @@ final class SnapshotHistory {
         var latest = bot.snapshotScheduler
                 .obtain(Scene.NAME, "latest", _ -> {})
                 .applyTo(SnapshottingBot.plan("latest", bot.allLost()));
-        var advised = cluster.truth(SnapshottingBot.restoredBy(bot.restorePlan(bot.advised())));
+        var advised = cluster.truth(SnapshottingBot.restoredBy(bot.restorePlan(bot.advisedForLostKeys())));
         switch (latest) {
             case Plan plan -> assertThat(SnapshottingBot.restoredBy(plan)).isEqualTo(advised.name());
             case Refusal question ->
                 assertThat(question.remedy().commands())
                         .extracting(BotCommand::object)
                         .hasSize(2)
-                        .startsWith(advised.name())
+                        .contains(advised.name())
                         .doesNotContainAnyElementsOf(badData);
         }
         assertThat(bot.answer("snapshots")).contains(advised.name());

@@ -180,6 +180,12 @@ final class SnapshottingBot {
                 .group(1);
     }
 
+    /// Returns the snapshot from which the advice takes the lost keys, in its first step or in its second.
+    String advisedForLostKeys() {
+        var second = Pattern.compile("restore keys \\* from (\\S+\\.db)").matcher(answer("diagnose"));
+        return second.find() ? second.group(1) : advised();
+    }
+
     String answer(String question) {
         return answer(question, allLost());
     }
