@@ -188,6 +188,8 @@ public final class LineageReader {
                 currentFamily.add(run.id());
                 setCurrentId(run.id());
                 lossAccepted = Optional.of(run.at());
+                // The cluster repeats the revisions that it has lost, and a deletion among them would hide a real one.
+                deletions.removeIf(one -> one.revision() > run.revision());
             }
         }
 

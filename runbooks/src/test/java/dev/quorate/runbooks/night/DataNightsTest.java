@@ -161,6 +161,13 @@ class DataNightsTest {
                         Repair.ADVICE));
     }
 
+    @Test
+    void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
+        var verdict = DataOperator.play(DataNight.draw(1615000019));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
     private static Verdict play(RetentionPolicy keep, Accident... accidents) {
         var schedule = new SnapshotSchedule(Duration.ofHours(1), keep, Optional.of(ChangeLogSettings.DEFAULT));
         var verdict =
