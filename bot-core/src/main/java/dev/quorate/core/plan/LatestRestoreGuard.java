@@ -32,7 +32,8 @@ public final class LatestRestoreGuard {
         var earlier = "The earlier data has what was lost, and lacks all later writes.";
         var remedy = choice.findBeyondDeletion(seen)
                 .map(later -> Remedy.ofCommand(
-                                "The later data loses no write. If the deletion was a mistake, "
+                                "The later data has the writes up to revision " + later.revision()
+                                        + ". If the deletion was a mistake, "
                                         + choice.best().restoreKeys() + " brings the keys back afterwards.",
                                 later.command())
                         .orCommand(earlier, choice.best().command()))

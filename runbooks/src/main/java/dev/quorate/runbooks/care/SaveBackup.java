@@ -49,7 +49,7 @@ public final class SaveBackup extends BuiltInRunbook {
                         "Most keys were deleted after revision "
                                 + loss.before().revision()
                                 + ". This snapshot confirms that as intended, and I will stop reporting it."
-                                + " `changes` can still undo it."));
+                                + " If it was a mistake, ask `changes` for the command that undoes it."));
         new V2Backups(seen)
                 .adviseBackup()
                 .ifPresent(how -> remarks.add(Remark.Kind.AFTERWARDS, "This snapshot lacks the v2 keys. " + how));

@@ -81,7 +81,8 @@ public final class DeletedKeysDetector implements Detector {
         if (!loss.isAbrupt()) {
             sentences.add(
                     "This may be normal, for example if leases expired or a queue was emptied. If it is not, `changes`"
-                            + " prints the commands that undo the deletions.");
+                            + " prints the commands that undo the deletions."
+                            + (loss.isInHistory() ? " Ask before the next compaction." : ""));
         } else if (RestoreReach.before(loss).isEmpty()) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
