@@ -69,8 +69,7 @@ final class DataLossFinder {
         var lost = held.provenance().keysLost();
         if (lost.isPresent()
                 && lost.get().at().plus(KeyLoss.MAX_AGE).isAfter(newest.at())
-                && before.keyCount().isPresent()
-                && !KeyCountTrend.hasPercentOfKeys(before, 50, held)) {
+                && KeyCountTrend.isBacklog(held, before)) {
             beforeBacklogs.add(before);
         }
     }

@@ -109,6 +109,11 @@ final class KeyCountTrend {
                 .orElseThrow();
     }
 
+    /// Whether most keys of a snapshot had only just come, as the one before it shows.
+    static boolean isBacklog(Snapshot one, Snapshot before) {
+        return before.keyCount().isPresent() && !hasPercentOfKeys(before, 50, one);
+    }
+
     static boolean hasPercentOfKeys(Snapshot one, int percent, Snapshot of) {
         return 100 * countUnleasedKeys(one) >= percent * countUnleasedKeys(of);
     }

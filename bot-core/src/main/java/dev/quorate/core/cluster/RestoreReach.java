@@ -36,7 +36,6 @@ public record RestoreReach(
 
     /// Returns the restore that brings the deleted keys back, and loses the least.
     public static Optional<RestoreReach> before(KeyLoss loss) {
-
         var seen = loss.seen();
         var id = loss.health().id();
         // The log may go on with writes that a restore has given up since.

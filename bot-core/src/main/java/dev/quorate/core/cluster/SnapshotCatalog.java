@@ -336,16 +336,11 @@ public final class SnapshotCatalog {
                 .findFirst();
     }
 
-    /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one. A backlog
-    /// is
-    /// no wave: the snapshot before it had far fewer keys too.
+    /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one. A drained
+    /// backlog is no such wave.
     Snapshot findBeforeFirstLoss(Snapshot one) {
         return findBeforeFirstLoss(
-                one,
-                good -> olderThan(good)
-                        .limit(1)
-                        .noneMatch(before ->
-                                before.keyCount().isPresent() && !KeyCountTrend.hasPercentOfKeys(before, 50, good)));
+                one, good -> olderThan(good).limit(1).noneMatch(before -> KeyCountTrend.isBacklog(good, before)));
     }
 
     private Snapshot findBeforeFirstLoss(Snapshot one, Predicate<Snapshot> counts) {

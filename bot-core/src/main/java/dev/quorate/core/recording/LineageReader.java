@@ -188,8 +188,9 @@ public final class LineageReader {
                 currentFamily.add(run.id());
                 setCurrentId(run.id());
                 lossAccepted = Optional.of(run.at());
-                // The cluster repeats the revisions that it has lost, and a deletion among them would hide a real one.
-                deletions.removeIf(one -> one.revision() > run.revision());
+                // The cluster may repeat revisions, and a planned deletion among them would hide a real one. The plan
+                // does not name the revision from which the cluster goes on, so none is kept.
+                deletions.clear();
             }
         }
 
