@@ -16,6 +16,45 @@ fault_healthy() {
   distinct <2.log
 }
 
+fault_rolling_restart() {
+  local n
+  start_cluster 3
+  write_on
+  sleep 10
+  for n in 1 2 3; do
+    stop $n
+    sleep $((n == 2 ? 12 : 1))
+    start_again $n
+    await_line $n "$serving"
+    sleep 2
+  done
+  sleep 10
+  whole_logs
+}
+
+fault_replacement() {
+  local old
+  start_cluster 3
+  write_on
+  old=$(id_of 3)
+  sleep 10
+  stop 3
+  rm -r /srv/3
+  start_again 3
+  sleep 15
+  kill -KILL "${started[3]}" 2>/dev/null || true
+  ctl 1 member remove "$old" >/dev/null
+  rm -rf /srv/3
+  sleep 6
+  ctl 1 member add m3 --learner --peer-urls=http://10.0.1.3:2380 >/dev/null
+  sleep 10
+  start_again 3 --initial-cluster-state=existing
+  await_line 3 "$serving"
+  until ctl 1 member promote "$(id_of 3)" >/dev/null 2>&1; do sleep 0.5; done
+  sleep 10
+  whole_logs
+}
+
 # Settings
 fault_unknown_flag() { start 1 --nmae=a; keep 1 nmae; }
 fault_set_twice() { under='env ETCD_NAME=m1' start 1; keep 1 conflicting; }

@@ -93,11 +93,12 @@ leave_data() { # FLAG...
 }
 
 # Long lines are cut as examine.sh cuts them, and stack traces sooner. Of lines that differ only in numbers, the first
-# is kept.
-distinct() {
-  awk 'index($0, "\"stacktrace\":") { $0 = substr($0, 1, index($0, "\"stacktrace\":") + 30) }
+# is kept, or the first of each second.
+distinct() { # [BY-SECOND]
+  awk -v timed="${1:-}" 'index($0, "\"stacktrace\":") { $0 = substr($0, 1, index($0, "\"stacktrace\":") + 30) }
     length > 1200 { $0 = substr($0, 1, 1200); sub(/[^ ,]*$/, "") }
     { shape = $0; gsub(/[0-9a-f]+|stream ?(Message|MsgApp v2)|SNAPSHOT|RAFT_MESSAGE/, "", shape) }
+    timed && match($0, /:[0-9][0-9]:[0-9][0-9]/) { shape = shape substr($0, RSTART, RLENGTH) }
     !seen[shape]++'
 }
 
@@ -107,6 +108,25 @@ keep() { # N REGEX
   sleep 0.5
   grep -E -- "$2"'|"level":"(fatal|panic)"|	(fatal|panic)	| C \| |^(panic|fatal error): ' "$1.log" | distinct | sed -n 1,4p
 }
+
+# Each member's warnings, starts, stops and removals, after a line with its number and its id.
+whole_logs() {
+  local n
+  for n in 1 2 3; do
+    echo "member $n $(id_of $n)"
+    touch "$n.before"
+    cat "$n".before "$n.log" |
+      grep -E '"level":"(warn|error|fatal|panic)"|	(warn|error|fatal|panic)	| [WEC] \| |received .*signal|Running: |etcd Version|peer listeners|ready to serve|serving client traffic|starting (local )?member|removed member' |
+      distinct by-second
+  done
+}
+
+start_again() { # N FLAG...
+  cat "$1.log" >>"$1.before"
+  start "$@"
+}
+
+write_on() { while :; do ctl 1 put /counter "$SECONDS" || true; sleep 0.5; done >/dev/null 2>&1 & }
 
 web_proxy() { # STATUS
   # shellcheck disable=SC2016

@@ -15,10 +15,12 @@ import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
+import dev.quorate.host.reading.HostLogParser;
 import dev.quorate.host.reading.ScriptOutput;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
@@ -39,7 +41,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the costly diagnostics of a host in one run of examine.sh, for the unit and files that an observation found.
+/// Reads the costly diagnostics of a host with examine.sh or warnings.sh, for the unit and files that an observation
+/// found.
 record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(DiagnosticsScript.class);
     private static final int MAX_PEERS = 9;
@@ -51,6 +54,17 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
         return connection.run(buildCommand(), deadline) instanceof ScriptOutcome.Exited exited
                 ? parse(exited.out()).orElse(HostExam.UNREAD)
                 : HostExam.UNREAD;
+    }
+
+    Optional<WarningLog> readWarnings(SshConnection connection, Deadline deadline) {
+        var command = ScriptCommand.of(HostScript.WARNINGS, findUnitName(), findContainer());
+        return connection.run(command, deadline) instanceof ScriptOutcome.Exited exited
+                ? new HostLogParser(ScriptOutput.parse(exited.out()), redaction).parseWarnings()
+                : Optional.empty();
+    }
+
+    private String findUnitName() {
+        return host.unit().map(UnitFacts::name).filter(ScriptArguments::isUnit).orElse("");
     }
 
     Optional<HostExam> parse(String out) {
@@ -74,7 +88,7 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
         var metricsUrls = findSetting("ETCD_LISTEN_METRICS_URLS").orElse("");
         var advertisedUrls = findSetting("ETCD_ADVERTISE_CLIENT_URLS").orElse("");
         var arguments = new ArrayList<>(List.of(
-                unit.map(UnitFacts::name).filter(ScriptArguments::isUnit).orElse(""),
+                findUnitName(),
                 directory.orElse(""),
                 Long.toString(unit.map(UnitFacts::mainPid).orElse(0L)),
                 listPorts(Stream.of(clientUrls, peerUrls, metricsUrls, advertisedUrls)),

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Probe;
@@ -89,6 +90,12 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return Optional.of(new DiagnosticsScript(host, redaction)
                 .readDiagnostics(connectionFor(host.address()), Deadline.after(deadline)));
+    }
+
+    @Override
+    public Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return new DiagnosticsScript(host, redaction)
+                .readWarnings(connectionFor(host.address()), Deadline.after(deadline));
     }
 
     @Override

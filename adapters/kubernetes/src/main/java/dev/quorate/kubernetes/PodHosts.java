@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -122,6 +123,11 @@ public final class PodHosts implements HostPort {
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
         return host.pod().map(pod -> new PodLogReader(api, clock, redaction).read(pod, deadline));
+    }
+
+    @Override
+    public Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return host.pod().flatMap(pod -> new PodLogReader(api, clock, redaction).readWarnings(pod, deadline));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.kubernetes;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,6 +30,25 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
         var events = pod.events().stream().map(PodLogReader::toLine);
         var lines = Stream.concat(runs.log().stream(), events).distinct().sorted(Comparator.comparing(LogLine::at));
         return new HostExam(lines.toList()).lacking(runs.unread());
+    }
+
+    /// Reads the same number of lines as `read`, and keeps all that are recent.
+    Optional<WarningLog> readWarnings(PodFacts pod, Duration deadline) {
+        var status = pod.status().filter(known -> known.node().isPresent());
+        if (status.isEmpty() || pod.isNodeSilent()) {
+            return Optional.empty();
+        }
+        var requests = new Requests(api, pod.set().name().namespace(), clock, deadline);
+        var path = toLogPath(pod, pod.template().container());
+        var current = requests.startText(path + "&sinceSeconds=" + WarningLog.WINDOW.toSeconds());
+        var before = status.get().restarts() > 0 ? readEndedRun(requests, path + "&previous=true") : List.<LogLine>of();
+        try {
+            var log = requests.await(current);
+            var lines = Stream.concat(before.stream(), new RunLogParser(redaction).parseWhole(log).stream());
+            return Optional.of(WarningLog.of(lines.toList(), log.lines().count() < TAIL_LINES));
+        } catch (KubernetesException _) {
+            return Optional.empty();
+        }
     }
 
     private HostExam readRuns(PodFacts pod, Duration deadline) {

@@ -34,11 +34,23 @@ record RunLogParser(Redactor redaction) {
 
     /// Each line of `log` begins with Kubernetes' timestamp.
     List<LogLine> parse(String log) {
-        var lines = Arrays.stream(log.split("\r?\n"))
+        return redact(keepEnd(splitLines(log)));
+    }
+
+    /// Like `parse`, with all lines that are no stack trace.
+    List<LogLine> parseWhole(String log) {
+        return redact(splitLines(log));
+    }
+
+    private static List<Line> splitLines(String log) {
+        return dropStackTraces(Arrays.stream(log.split("\r?\n"))
                 .flatMap(line -> parseLine(line).stream())
-                .toList();
+                .toList());
+    }
+
+    private List<LogLine> redact(List<Line> lines) {
         var blocks = new LineRedactor(redaction);
-        return keepEnd(dropStackTraces(lines)).stream()
+        return lines.stream()
                 .map(line -> new LogLine(line.at(), blocks.redactNext(line.text())))
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,6 +54,23 @@ final class PodLogReaderTest {
 
         putPodWithJoin(0);
         assertThat(texts()).containsExactly("stopped by the hold");
+    }
+
+    @Test
+    void theWarningsOfTheHourComeFromBothRunsAndReachBeyondTheEndOfTheLog() {
+        var lines = new ArrayList<>(List.of("{\"level\":\"warn\",\"msg\":\"early\"}"));
+        lines.addAll(Collections.nCopies(500, "{\"level\":\"info\",\"msg\":\"compacted\"}"));
+        api.put(PREVIOUS, log("10:01", List.of("panic: old end")));
+        api.put(CURRENT + "&sinceSeconds=3600", log("10:03", lines));
+
+        var warnings = api.hosts()
+                .readWarnings((HostView.Reached) api.observe(), InMemoryKubernetes.DEADLINE)
+                .orElseThrow();
+
+        assertThat(warnings.samples())
+                .extracting(sample -> sample.line().message())
+                .containsExactly("panic: old end", "early");
+        assertThat(warnings.isWhole()).isTrue();
     }
 
     private void putPodWithJoin(int exitCode) {

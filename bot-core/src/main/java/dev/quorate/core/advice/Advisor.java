@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
+import dev.quorate.core.detect.FailedCure;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -141,9 +142,12 @@ public final class Advisor {
     public Optional<OpenRun> findWaitingPlan(BotCommand command) {
         return seen.exam().runs().stream()
                 .filter(run -> !run.isUnderWay())
-                .filter(run -> run.title()
-                        .equals(findPlan(command).map(Plan::title).orElse(command.typed() + " in " + seen.name())))
+                .filter(run -> run.title().equals(titleOf(command)))
                 .findFirst();
+    }
+
+    private String titleOf(BotCommand command) {
+        return findPlan(command).map(Plan::title).orElse(command.typed() + " in " + seen.name());
     }
 
     /// `restore keys` stays unchecked, because planning it copies the keys.
@@ -155,7 +159,8 @@ public final class Advisor {
     }
 
     private Finding withWorkingCures(Finding finding) {
-        return finding.withCures(pointToWaitingPlans(keepWorkingCures(finding.cures(), Set.of())));
+        var working = finding.withCures(pointToWaitingPlans(keepWorkingCures(finding.cures(), Set.of())));
+        return new FailedCure(seen, this::titleOf).correct(working);
     }
 
     /// A plan that waits for its approval is not asked for again.

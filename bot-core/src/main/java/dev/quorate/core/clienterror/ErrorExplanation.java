@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -80,6 +81,9 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
         }
         if (!error.followsOutage() && error.codes().isEmpty()) {
             return "";
+        }
+        if (RecentWarnings.isAmong(findings)) {
+            return "No fault that I know of causes it at this moment, but read etcd's warnings below. ";
         }
         return seen.voterHosts().stream().allMatch(host -> seen.facts(host).isPresent())
                 ? "I see no cause for it in the cluster now. "

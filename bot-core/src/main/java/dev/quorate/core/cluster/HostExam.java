@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /// - `listeners`: who listens at the ports that etcd's settings name
 /// - `connections`: those to and from its peer port
 /// - `unread`: the parts whose reading failed or took too long. They are empty or incomplete
+/// - `warnings`: those of a longer time than `log` covers, if somebody has asked for them
 public record HostExam(
         List<LogLine> log,
         Map<Role, Symptoms.Certificate> certificates,
@@ -39,7 +40,8 @@ public record HostExam(
         List<PeerConnection> connections,
         HostLookups lookups,
         BootFacts boot,
-        Set<Part> unread) {
+        Set<Part> unread,
+        Optional<WarningLog> warnings) {
     /// Of a host that was asked, and gave nothing.
     public static final HostExam UNREAD = new HostExam(List.of()).lacking(EnumSet.range(Part.LOG, Part.BOOT));
 
@@ -101,6 +103,39 @@ public record HostExam(
                 lookups,
                 boot,
                 Set.of());
+    }
+
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners,
+            Optional<StartTrial> nextStart,
+            HostTimes timeline,
+            List<PeerConnection> connections,
+            HostLookups lookups,
+            BootFacts boot,
+            Set<Part> unread) {
+        this(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                lookups,
+                boot,
+                unread,
+                Optional.empty());
     }
 
     public HostExam {
@@ -213,6 +248,10 @@ public record HostExam(
         return copyWith(copy -> copy.boot = found);
     }
 
+    public HostExam with(WarningLog found) {
+        return copyWith(copy -> copy.warnings = Optional.of(found));
+    }
+
     public HostExam lacking(Set<Part> parts) {
         return copyWith(copy -> copy.unread.addAll(parts));
     }
@@ -246,7 +285,8 @@ public record HostExam(
                 ofProcess.connections,
                 ofSetup.lookups,
                 source.apply(Part.BOOT).boot,
-                unread.stream().filter(earlier.unread::contains).collect(Collectors.toSet()));
+                unread.stream().filter(earlier.unread::contains).collect(Collectors.toSet()),
+                warnings);
     }
 
     private HostExam copyWith(Consumer<Builder> edit) {
@@ -266,7 +306,8 @@ public record HostExam(
                 copy.connections,
                 copy.lookups,
                 copy.boot,
-                copy.unread);
+                copy.unread,
+                copy.warnings);
     }
 
     private final class Builder {
@@ -279,6 +320,7 @@ public record HostExam(
         List<PeerConnection> connections = HostExam.this.connections;
         HostLookups lookups = HostExam.this.lookups;
         BootFacts boot = HostExam.this.boot;
+        Optional<WarningLog> warnings = HostExam.this.warnings;
         final Set<Part> unread = new TreeSet<>(HostExam.this.unread);
     }
 

@@ -1,18 +1,21 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.finding.Cure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// A cluster's recent history, as the watch keeps it: each member's figures, events, and the disks. All have the
-/// oldest first. `hosts` has what was last read of each member that has been down since.
+/// oldest first. `hosts` has what was last read of each member that has been down since. `advice` is the
+/// next step that people were last told.
 public record Past(
         Map<Address, Course> members,
         List<Event> events,
         Optional<Deletion> deletion,
         List<DiskReading> disks,
-        Map<Address, HostReading> hosts) {
+        Map<Address, HostReading> hosts,
+        Optional<GivenAdvice> advice) {
     public static final Past NONE = new Past(Map.of(), List.of());
 
     public Past {
@@ -31,18 +34,39 @@ public record Past(
         this(members, events, deletion, disks, Map.of());
     }
 
+    public Past(
+            Map<Address, Course> members,
+            List<Event> events,
+            Optional<Deletion> deletion,
+            List<DiskReading> disks,
+            Map<Address, HostReading> hosts) {
+        this(members, events, deletion, disks, hosts, Optional.empty());
+    }
+
+    /// The first cure of the finding with this code and subject. `doneSince` has the end of each plan that has been
+    /// done since, by its title.
+    public record GivenAdvice(String code, String subject, Cure cure, Instant at, Map<String, Instant> doneSince) {
+        public GivenAdvice {
+            doneSince = Map.copyOf(doneSince);
+        }
+    }
+
+    public Past withAdvice(GivenAdvice given) {
+        return new Past(members, events, deletion, disks, hosts, Optional.of(given));
+    }
+
     /// A disk of a member, as a check of the hosts has found it.
     public record DiskReading(Instant at, Address host, String mountPoint, long freeBytes, int usedPercent) {}
 
     public Past withDisks(List<DiskReading> readings) {
-        return new Past(members, events, deletion, readings, hosts);
+        return new Past(members, events, deletion, readings, hosts, advice);
     }
 
     /// The facts of a host whose member is down. `at` is when its cause was last seen without the help of older facts.
     public record HostReading(Instant at, HostView.Reached view, HostExam exam) {}
 
     public Past withHosts(Map<Address, HostReading> readings) {
-        return new Past(members, events, deletion, disks, readings);
+        return new Past(members, events, deletion, disks, readings, advice);
     }
 
     public Past(Map<Address, Course> members, List<Event> events) {
@@ -56,7 +80,12 @@ public record Past(
     public record Event(Instant at, String text) {}
 
     /// One member's time series. `recent` covers about an hour; `sizes`, with fewer points, up to three days.
-    public record Course(List<Point> recent, List<Point> sizes) {
+    /// `counters` is the oldest sample of its metrics from the last hour. It is not stored.
+    public record Course(List<Point> recent, List<Point> sizes, Optional<Metrics> counters) {
+        public Course(List<Point> recent, List<Point> sizes) {
+            this(recent, sizes, Optional.empty());
+        }
+
         public Course {
             recent = List.copyOf(recent);
             sizes = List.copyOf(sizes);

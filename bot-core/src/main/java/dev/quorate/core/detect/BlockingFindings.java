@@ -2,10 +2,10 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.certificates.CaTrustDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.certificates.CertificateExpiryDetector;
 import dev.quorate.core.detect.certificates.CertificateMismatchDetector;
-import dev.quorate.core.detect.certificates.StaleCertificateDetector;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.detect.data.MisplacedWalCause;
@@ -62,9 +62,7 @@ public final class BlockingFindings {
 
     /// The same for a plan that stops all members, and so needs no quorum meanwhile.
     public static Optional<Finding> findStartBlocker(Address host, ClusterState seen) {
-        return listRestartBlockers(host, seen)
-                .findFirst()
-                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen));
+        return listRestartBlockers(host, seen).findFirst().or(() -> CaTrustDetector.findRejectingPeer(host, seen));
     }
 
     /// Returns all those reasons that a detector reports by itself.
@@ -83,8 +81,12 @@ public final class BlockingFindings {
                 .filter(finding ->
                         finding.isOn(host) || finding.code().equals(UnmountedDiskDetector.MAJORITY_UNMOUNTED))
                 .filter(finding -> finding.matters() || finding.code().equals(RestartRiskDetector.UNIT_NOT_RELOADED));
-        var certificates = Stream.of(new CertificateExpiryDetector(), new CertificateMismatchDetector())
-                .flatMap(detector -> detector.in(seen).stream())
+        var certificates = Stream.concat(
+                        Stream.of(new CertificateExpiryDetector(), new CertificateMismatchDetector())
+                                .flatMap(detector -> detector.in(seen).stream()),
+                        new CaTrustDetector()
+                                .in(seen).stream()
+                                        .filter(finding -> finding.code().equals(CaTrustDetector.WRONG_CA)))
                 .filter(finding -> finding.subject() instanceof Subject.Bot
                         ? CertificateExpiry.listAll(seen).stream()
                                 .anyMatch(
@@ -96,7 +98,7 @@ public final class BlockingFindings {
 
     /// What no new certificate of a member would cure.
     public static Optional<Finding> findRenewalBlocker(ClusterState seen) {
-        return CertificateExpiryDetector.findExpiredCa(seen).or(() -> StaleCertificateDetector.findReplacedCa(seen));
+        return CertificateExpiryDetector.findExpiredCa(seen).or(() -> CaTrustDetector.findReplacedCa(seen));
     }
 
     /// What a change of members would not cure, or would hide.

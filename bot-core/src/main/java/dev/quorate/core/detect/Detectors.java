@@ -12,10 +12,9 @@ import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
 import dev.quorate.core.detect.bot.SshRouteDetector;
 import dev.quorate.core.detect.certificates.BotCertificateDetector;
+import dev.quorate.core.detect.certificates.CaTrustDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiryDetector;
 import dev.quorate.core.detect.certificates.CertificateMismatchDetector;
-import dev.quorate.core.detect.certificates.StaleCertificateDetector;
-import dev.quorate.core.detect.certificates.UnreadCaDetector;
 import dev.quorate.core.detect.data.ChangedDataDirCause;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DeletedKeysDetector;
@@ -129,9 +128,8 @@ public final class Detectors {
                 new ClockSkewDetector(),
                 // Certificates
                 new CertificateExpiryDetector(),
+                new CaTrustDetector(),
                 new CertificateMismatchDetector(),
-                new UnreadCaDetector(),
-                new StaleCertificateDetector(),
                 // Membership
                 new SplitClusterDetector(),
                 new UnstartedMemberDetector(),

@@ -19,6 +19,7 @@ import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.loss.InconsistencyDetector;
 import dev.quorate.core.detect.loss.SnapshotHashDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
+import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -52,7 +53,8 @@ public final class Findings {
                 QuorumLoss.ALL_PEER_URLS_WRONG,
                 UnexplainedFaults.DOWN_CAUSE_UNKNOWN,
                 UnexplainedFaults.NEW_CONNECTIONS_FAIL,
-                UnexplainedFaults.ENDPOINTS_DISAGREE));
+                UnexplainedFaults.ENDPOINTS_DISAGREE,
+                RecentWarnings.CODE));
         return List.copyOf(codes);
     }
 

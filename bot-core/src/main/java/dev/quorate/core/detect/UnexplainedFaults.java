@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
+import dev.quorate.core.detect.certificates.ClientPortTrust;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
@@ -91,7 +92,8 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         for (var view : seen.endpoints()) {
             var host = seen.nameOf(view);
             access.findObstacle(view)
-                    .filter(_ -> !isExplained(finding -> finding.isOn(host) && Findings.isAboutCertificates(finding)))
+                    .filter(_ -> !isExplained(finding -> (finding.isOn(host) && Findings.isAboutCertificates(finding))
+                            || finding.code().equals(ClientPortTrust.BOT_CA)))
                     .ifPresent(why -> down.add(closedPortFinding(host, view.endpoint(), why)));
         }
         return List.copyOf(down);

@@ -50,6 +50,7 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.recording.AdviceMemory;
 import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
@@ -163,6 +164,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             incidents.flush();
         });
 
+        var adviceMemory = new AdviceMemory(recorder);
         var environment = new WatchEnvironment(
                 remembering,
                 name -> snapshots.scheduleState(name),
@@ -170,14 +172,17 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 recorder::entries,
                 name -> rooms.findQueue(name).orElseThrow().expectedDisruption(),
                 planning::plannerWithoutReads,
-                notifier::tellIncident,
+                (place, incident) -> {
+                    adviceMemory.remember(incident.cluster(), incident.report(), clock.now());
+                    notifier.tellIncident(place, incident);
+                },
                 watchStore,
                 people,
                 clock);
         watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
         // Questions and plans complete their observation here, so that both know the same of lost data.
-        UnaryOperator<ClusterState> withHistory = seen ->
-                watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))));
+        UnaryOperator<ClusterState> withHistory = seen -> adviceMemory.addTo(
+                watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
         var botQuestions = new BotQuestionHandler(
@@ -193,7 +198,16 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 pastIncidents,
                 new PostmortemHandler(rooms, pastIncidents, notifier));
         var clusterQuestions = new ClusterQuestionHandler(
-                planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, () -> snapshots, clock);
+                planning,
+                rooms,
+                notifier,
+                people,
+                new Observer(clock),
+                withHistory,
+                adviceMemory,
+                recorder,
+                () -> snapshots,
+                clock);
         var hints = new HintHandler(planning, rooms, recorder, clusterQuestions, clock);
         dispatch = new CommandDispatcher(
                 new CommandGuide(

@@ -35,6 +35,7 @@ import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.question.SettingQuestion;
 import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.recording.AdviceMemory;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
@@ -65,6 +66,7 @@ public record ClusterQuestionHandler(
         People people,
         Observer observer,
         UnaryOperator<ClusterState> addPast,
+        AdviceMemory adviceMemory,
         RunRecorder recorder,
         Supplier<SnapshotProvider> snapshots,
         Clock clock) {
@@ -217,6 +219,7 @@ public record ClusterQuestionHandler(
 
     private void sendReport(
             IncomingMessage incoming, Question question, Report report, ClusterName cluster, Instant at) {
+        adviceMemory.remember(cluster.value(), report, at);
         var allowed = people.findByAccount(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()

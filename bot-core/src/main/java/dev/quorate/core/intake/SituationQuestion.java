@@ -19,6 +19,7 @@ import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.survey.Survey;
+import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
@@ -199,7 +200,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
     /// Whoever asks whether all is well needs no cure for each note.
     private Report shortenNotes(Report diagnosis) {
         var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
-        rows.addAll(FindingText.listNotes(diagnosis.findings()));
+        rows.addAll(RecentWarnings.describeAmong(diagnosis.findings()));
+        rows.addAll(FindingText.listNotes(diagnosis.findings().stream()
+                .filter(finding -> !finding.code().equals(RecentWarnings.CODE))
+                .toList()));
         if (diagnosis.moreFollows()) {
             rows.add(diagnosis.rows().getLast());
         }

@@ -4,12 +4,14 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.observe.access.ClusterReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 
 /// Reads from the hosts what only a diagnosis needs: logs, disks, memory, certificates.
 
@@ -29,5 +31,26 @@ record HostDiagnosticsReader(ClusterReader cluster) {
                         ? cluster.hosts().readDiagnostics(reached, deadline).map(read -> diagnostics.put(host, read))
                         : Optional.empty());
         return diagnostics;
+    }
+
+    /// Reads the warnings of all hosts that the observation has reached, while `meanwhile` reads their diagnostics.
+    ClusterState addWarnings(ClusterState seen, DiagnosticsReader.ParallelRead meanwhile) throws InterruptedException {
+        var logs = new ConcurrentHashMap<Address, WarningLog>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var reading = threads.submit(() -> BatchRunner.mapAllInParallel(
+                    seen.hosts(),
+                    host -> host instanceof HostView.Reached reached
+                            ? cluster.hosts().readWarnings(reached, DEADLINE).map(log -> logs.put(host.address(), log))
+                            : Optional.empty()));
+            var read = meanwhile.addTo(seen);
+            var _ = BatchRunner.await(reading);
+            var exam = read.exam();
+            for (var log : logs.entrySet()) {
+                exam = exam.withHost(
+                        log.getKey(),
+                        exam.hosts().getOrDefault(log.getKey(), HostExam.UNREAD).with(log.getValue()));
+            }
+            return read.with(exam);
+        }
     }
 }

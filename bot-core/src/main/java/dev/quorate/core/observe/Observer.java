@@ -56,7 +56,12 @@ public final class Observer {
             return addDetails(cluster, details, readFor(purpose, cluster));
         }
         var first = measureRead(purpose, cluster);
-        var seen = answer.addPast().apply(addDetails(cluster, withoutHashes(details), first.result()));
+        DiagnosticsReader.ParallelRead detailed = state -> addDetails(cluster, withoutHashes(details), state);
+        var seen = answer.addPast()
+                .apply(
+                        details.contains(Detail.WARNINGS)
+                                ? new HostDiagnosticsReader(cluster).addWarnings(first.result(), detailed)
+                                : detailed.addTo(first.result()));
         // A stall that has ended before the members were asked explains none of their timeouts.
         var stall = first.lost().compareTo(MIN_STALL_DURING_READ) < 0 ? Duration.ZERO : clock.recentStall();
         return addForAnswer(cluster, details, seen.with(seen.exam().slowedBy(stall)));

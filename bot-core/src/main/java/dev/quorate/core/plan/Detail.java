@@ -44,5 +44,7 @@ public enum Detail {
     /// For planning: the keys that the request names, as they were and as they are.
     DELETED_KEYS,
     /// For planning: without a quorum, the databases of members that answer and may send their whole log to a new one.
-    REPLAYED_DATA
+    REPLAYED_DATA,
+    /// For an answer: what each member has logged as a warning or worse in the last hour.
+    WARNINGS
 }

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,11 @@ public interface ForwardingHostReader extends HostReader {
     @Override
     default HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         return hosts().observe(host, focus, deadline);
+    }
+
+    @Override
+    default Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return hosts().readWarnings(host, deadline);
     }
 
     @Override

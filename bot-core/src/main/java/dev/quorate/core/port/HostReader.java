@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,12 @@ public interface HostReader {
     /// because of the host, and returns within the deadline. The result names the parts that could not be read.
     /// Empty if this kind of host has no diagnostics.
     Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline);
+
+    /// Reads what the etcd in this view has logged lately as a warning or worse. Changes nothing, never throws because
+    /// of the host, and returns within the deadline. Empty if the log cannot be read.
+    default Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
+    }
 
     /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new
     /// peer certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the

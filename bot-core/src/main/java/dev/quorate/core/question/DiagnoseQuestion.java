@@ -5,6 +5,7 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.OpenRun;
@@ -13,6 +14,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -60,7 +62,7 @@ public record DiagnoseQuestion() implements Question {
 
     @Override
     public Set<Detail> details() {
-        var details = EnumSet.of(Detail.NEXT_START);
+        var details = EnumSet.of(Detail.NEXT_START, Detail.WARNINGS);
         details.addAll(new HealthQuestion().details());
         return details;
     }
@@ -95,7 +97,7 @@ public record DiagnoseQuestion() implements Question {
 
     private static Report diagnose(Optional<Target> member, ClusterState seen, Planner planner, boolean samplesAgain) {
         var host = member.flatMap(target -> HostFinder.find(seen, target));
-        var found = Findings.detectWithSnapshots(seen);
+        var found = addRecentWarnings(Findings.detectWithSnapshots(seen), seen);
         var shown = new Advisor(planner, seen)
                 .adviseOn(
                         host.map(named -> AdviceOrder.preferHost(named, found)).orElse(found));
@@ -139,12 +141,27 @@ public record DiagnoseQuestion() implements Question {
                 .toList();
         if (fresh.isEmpty()) {
             var row = Report.Row.text(
-                    LoadMeasurement.of(second).describe(second.name().value()));
+                    LoadMeasurement.of(second).describe(second.name().value())
+                            + (RecentWarnings.isAmong(addRecentWarnings(before, first))
+                                    ? " That covers only the last seconds, and not the warnings in my first answer."
+                                    : ""));
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
             return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
         }
         return Optional.of(
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains), Optional.empty())));
+    }
+
+    /// What etcd has complained about is worth the space unless a known cause keeps a member from serving.
+    private static List<Finding> addRecentWarnings(List<Finding> found, ClusterState seen) {
+        var isExplained = found.stream().anyMatch(Findings::affectsHealth)
+                && found.stream().noneMatch(finding -> finding.layer() == Layer.UNKNOWN)
+                && !(seen.health() instanceof ClusterHealth.Clear clear
+                        && clear.downVoters().isEmpty());
+        return isExplained
+                ? found
+                : Stream.concat(found.stream(), RecentWarnings.detect(seen, found).stream())
+                        .toList();
     }
 
     private static String describeSoundHost(Address host, ClusterState seen) {
@@ -169,10 +186,15 @@ public record DiagnoseQuestion() implements Question {
 
     private static List<Report.Row> explainFindings(Advice advice, ClusterState seen, List<Report.Row> afterCauses) {
         var findings = advice.findings().stream()
-                .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
+                .filter(finding -> !SlowBotDetector.isSlownessNote(finding)
+                        && !finding.code().equals(RecentWarnings.CODE))
                 .toList();
         var hasFault = findings.stream().anyMatch(Findings::affectsHealth);
-        var rows = new ArrayList<>(hasFault ? explainFaults(findings) : explainWithoutFault(findings, advice));
+        var rows = new ArrayList<>(hasFault ? explainFaults(findings) : List.<Report.Row>of());
+        rows.addAll(RecentWarnings.describeAmong(advice.findings()));
+        if (!hasFault) {
+            rows.addAll(explainWithoutFault(findings, advice));
+        }
         if (!afterCauses.isEmpty()) {
             rows.add(Report.Row.GAP);
             rows.addAll(afterCauses);
@@ -288,7 +310,7 @@ public record DiagnoseQuestion() implements Question {
                         .distinct()
                         .count()
                 > MAX_CAUSES_EXPLAINED;
-        return leavesOut || shown.stream().anyMatch(finding -> finding.layer() == Layer.UNKNOWN)
+        return leavesOut || shown.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.UNKNOWN)
                 ? report.attaching(new DiagnosisFile(seen, all).toAttachment())
                 : report;
     }

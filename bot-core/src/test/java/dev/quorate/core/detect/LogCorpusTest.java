@@ -43,7 +43,7 @@ final class LogCorpusTest {
         certificate-expired CertificateExpiryDetector.EXPIRED_LINE
         certificate-expired CertificateMismatchDetector.TLS_ERROR_LINE
         certificate-foreign PeerLines.REJECTED_CALLER 10.0.1.2
-        certificate-foreign UnreadCaDetector.UNKNOWN_CA_LINE
+        certificate-foreign TrustTable.UNKNOWN_CA_LINE
         certificate-refused CertificateMismatchDetector.REFUSAL_LINE
         certificate-refused StartTimeoutCause.PEER_REFUSAL_LINE
         certificate-server-only CertificateMismatchDetector.KEY_USAGE_LINE
@@ -70,7 +70,7 @@ final class LogCorpusTest {
         healthy SlowNetworkDetector.RECONNECT_LINE
         healthy StartLog.DATA_DIR_LINE /srv/2
         healthy StartLog.READY_LINE
-        healthy TerminatedPodCause.SHUTDOWN_LINE
+        healthy StartLog.SHUTDOWN_LINE
         join-with-wrong-list BadSettingsCause.JOIN_ERROR_LINE
         key-denied MissingFileCause.OPEN_DENIED_LINE /srv/tls/good.key
         key-empty MissingFileCause.BAD_KEY_PAIR_LINE
@@ -113,6 +113,9 @@ final class LogCorpusTest {
         removed FatalLine.ENDED_BY_ITSELF
         removed ForeignDataCause.REMOVED_LINE
         set-twice StartFailures.CONFLICT_LINE ETCD_NAME
+        replacement RoutineWarnings.NEW_MEMBER_LINE
+        replacement RoutineWarnings.REMOVAL_LINE 910054c0ee2bca8d
+        rolling-restart StartLog.SHUTDOWN_LINE
         slow-disk SlowDiskDetector.SLOW_SYNC_LINE
         slow-read HeavyClientDetector.CLIENT_FIELD 10.0.1.2
         slow-read HeavyClientDetector.KEY_FIELD /key/

@@ -2,6 +2,7 @@ package dev.quorate.host.reading;
 
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
@@ -10,11 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-/// Reads the logs in the report of examine.sh, and merges them by time.
+/// Reads the logs in the report of examine.sh or warnings.sh, and merges them by time.
 
-record HostLogParser(ScriptOutput report, Redactor redaction) {
+public record HostLogParser(ScriptOutput report, Redactor redaction) {
     private static final int MAX_LINES = 400;
 
     /// journalctl's short-unix: `SECONDS.MICROS HOST PROGRAM[PID]: TEXT`.
@@ -23,6 +25,41 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
     /// A pod's file has `TIME STREAM F|P TEXT`; `docker logs` leaves out the middle.
     private static final Pattern CONTAINER_LINE =
             Pattern.compile("(?s)(\\d{4}-\\S{15,40}) (?:std(?:out|err) [FP] )?(.*)");
+
+    private static final Pattern COUNTED_LINE = Pattern.compile("(?s)(\\d{1,9}) (.*)");
+
+    /// Returns empty if warnings.sh has found no log, or did not come to its end.
+    public Optional<WarningLog> parseWarnings() {
+        var all = Stream.concat(
+                        parseSamples("journal", line -> parseJournalLine(line, Source.ETCD)),
+                        parseSamples("container", HostLogParser::parseContainerLine))
+                .sorted(Comparator.comparing(sample -> sample.line().at()))
+                .toList();
+        if (!report.has("ended") || !(report.has("journal") || report.has("container"))) {
+            return Optional.empty();
+        }
+        return Optional.of(new WarningLog(
+                all.stream().filter(sample -> sample.count() > 0).toList(),
+                all.stream()
+                        .filter(sample -> sample.count() == 0)
+                        .map(WarningLog.Sample::line)
+                        .toList(),
+                !report.has("partial")));
+    }
+
+    private Stream<WarningLog.Sample> parseSamples(String key, Function<String, Optional<LogLine>> reader) {
+        var blocks = new LineRedactor(redaction);
+        return report.values(key).stream()
+                .flatMap(String::lines)
+                .map(COUNTED_LINE::matcher)
+                .filter(Matcher::matches)
+                .flatMap(parts -> reader.apply(parts.group(2)).stream()
+                        .map(line -> new WarningLog.Sample(redact(line, blocks), Long.parseLong(parts.group(1)))));
+    }
+
+    private static LogLine redact(LogLine line, LineRedactor blocks) {
+        return new LogLine(line.at(), line.source(), blocks.redactNext(line.text()));
+    }
 
     List<LogLine> parseLines() {
         var all = Stream.of(
@@ -50,7 +87,7 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
         return report.values(key).stream()
                 .flatMap(String::lines)
                 .flatMap(line -> reader.apply(line).stream())
-                .map(line -> new LogLine(line.at(), line.source(), blocks.redactNext(line.text())))
+                .map(line -> redact(line, blocks))
                 .toList();
     }
 

@@ -17,6 +17,7 @@ public enum HostScript {
     LOOK_AT_VOLUME("read/look-at-volume"),
     READ_HOOK("read/read-hook"),
     EXAMINE("read/examine", "read/unit-entries"),
+    WARNINGS("read/warnings"),
     READ_CERTIFICATES("read/read-certificates", "read/links"),
     TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),
     LOG_END("read/log-end"),

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The bot's own certificate, key and CA file.
+/// The bot's own certificate and key, and whether its files can be read.
 public final class BotCertificateDetector implements Detector {
-    private static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
+    static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
     private static final String RENEWAL_ADVICE =
             "Put a new client certificate into that file. The bot does not need a restart.";
 
@@ -55,20 +55,13 @@ public final class BotCertificateDetector implements Detector {
             SYMPTOM,
             "The bot has no client certificate, one from another CA, or one that is not for clients.",
             RENEWAL_ADVICE);
-    static final Code WRONG_CA = new Code(
-            "bot-ca-does-not-fit",
-            Layer.BOT,
-            Severity.CRITICAL,
-            SYMPTOM,
-            "The members' certificates are not signed by a CA in the bot's CA file.",
-            "Give the bot the cluster's CA file, if the cluster's CA was changed on purpose.");
 
     private static final Subject BOT = new Subject.Bot();
     private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 
     @Override
     public List<Code> codes() {
-        return List.of(UNUSABLE, EXPIRED, NOT_YET_VALID, REFUSED, WRONG_CA);
+        return List.of(UNUSABLE, EXPIRED, NOT_YET_VALID, REFUSED);
     }
 
     @Override
@@ -86,9 +79,7 @@ public final class BotCertificateDetector implements Detector {
         var identity = detectUnusableFile(own)
                 .or(() -> checkValidityPeriod(own, seen))
                 .or(() -> detectRefusal(own, handshakes, seen));
-        return Stream.concat(identity.stream(), detectWrongCa(own, handshakes, members).stream())
-                .map(finding -> finding.meaning(BOT_FAULT_NOTE))
-                .toList();
+        return identity.stream().map(finding -> finding.meaning(BOT_FAULT_NOTE)).toList();
     }
 
     static Credentials findCredentials(ClusterState seen) {
@@ -195,31 +186,6 @@ public final class BotCertificateDetector implements Detector {
         }
         return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
                 + " changed. etcd's log gives the reason after \"rejected connection\".";
-    }
-
-    private static Optional<Finding> detectWrongCa(
-            Credentials own, List<Contact.Tls> handshakes, List<ObservedMember> members) {
-        var ca = own.authority().flatMap(Credentials.Pem::content).orElse(null);
-        if (ca == null
-                || handshakes.isEmpty()
-                || handshakes.stream().anyMatch(tls -> tls.shown().isSignedBy(ca))) {
-            return Optional.empty();
-        }
-        var file = own.authority().orElseThrow().path();
-        var first = handshakes.getFirst();
-        var source = members.stream()
-                .flatMap(member -> member.unit().stream()
-                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE").stream())
-                        .map(path -> path + " of " + member.host()))
-                .findFirst()
-                .orElse("the cluster's CA certificate");
-        var evidence = first.dialed() + " presents a certificate from "
-                + Formats.sanitizeName(first.shown().issuer()) + ". My file holds "
-                + Formats.sanitizeName(ca.subject()) + ", valid from " + Utc.day(ca.from()) + ".";
-        return Optional.of(WRONG_CA.at(BOT, "The members' certificates are not signed by a CA in my file " + file + ".")
-                .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
-                .curedBy(new Cure.ByHand("Check that my endpoints belong to this cluster. Then copy " + source + " to "
-                        + file + " on my machine. You do not need to restart me.")));
     }
 
     /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.

@@ -1,20 +1,15 @@
 package dev.quorate.core.detect.certificates;
 
-import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
-import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -27,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Certificates that are in date, and still do not fit: their names, their authority or their usage.
+/// Certificates that are in date, and still do not fit: their names or their usage.
 public final class CertificateMismatchDetector implements Detector {
     static final Code WRONG_NAMES = new Code(
             "certificate-wrong-names",
@@ -36,13 +31,6 @@ public final class CertificateMismatchDetector implements Detector {
             "`x509: certificate is valid for ..., not ...`",
             "A member's certificate does not name the address that others use to connect to it.",
             "Get a new certificate that includes this address.");
-    static final Code WRONG_CA = new Code(
-            "certificate-wrong-authority",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
-            "One member's certificate or CA file is not from the cluster's CA.",
-            "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
     static final Code LACKS_USAGE = new Code(
             "certificate-lacks-usage",
             Layer.HOST,
@@ -61,19 +49,19 @@ public final class CertificateMismatchDetector implements Detector {
                     + " allow, or lacks the address that the member connects from.",
             "Read the reason in their logs, after `rejected connection`.");
 
-    /// Of a larger bundle, such as the system's, only the beginning is read.
-    private static final int BUNDLE_READ_LIMIT = 6;
+    static final String CLIENT_IMPACT =
+            "I cannot connect there, and other clients may fail too. The member itself may be healthy.";
 
     private static final LogPattern KEY_USAGE_LINE = LogPattern.of("incompatible key usage");
     private static final LogPattern REFUSAL_LINE =
             LogPattern.of("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
-    private static final LogPattern TLS_ERROR_LINE = LogPattern.of("x509: ", "tls: .*certificate");
+    static final LogPattern TLS_ERROR_LINE = LogPattern.of("x509: ", "tls: .*certificate");
     private static final LogPattern STRANGER_LINE =
             LogPattern.of("rejected connection.*tls: \\W{0,2}([\\w.:]{1,45})\\W{0,2} does not match any of");
 
     @Override
     public List<Code> codes() {
-        return List.of(WRONG_NAMES, WRONG_CA, LACKS_USAGE, REFUSED);
+        return List.of(WRONG_NAMES, LACKS_USAGE, REFUSED);
     }
 
     @Override
@@ -86,7 +74,6 @@ public final class CertificateMismatchDetector implements Detector {
     /// One file often serves both ports, and is then named once.
     private static Stream<Finding> detectOnMember(ObservedMember member) {
         var peer = checkPeerNames(member)
-                .or(() -> checkPeerCa(member))
                 .or(() -> checkPeerUsage(member))
                 .or(() -> detectPeerRefusal(member))
                 .map(found -> addPeerImpact(found, member));
@@ -96,7 +83,7 @@ public final class CertificateMismatchDetector implements Detector {
         return Stream.concat(peer.stream(), client.stream());
     }
 
-    private static Finding addPeerImpact(Finding found, ObservedMember member) {
+    static Finding addPeerImpact(Finding found, ObservedMember member) {
         var impact = member.isServing()
                 ? "Existing connections between the members still work, but new ones fail. Do not restart"
                         + " a member now."
@@ -129,54 +116,8 @@ public final class CertificateMismatchDetector implements Detector {
                         Formats.sanitizeName(String.join(", ", used.facts().names())), member.seen());
         var missing = KubernetesAccessDetector.spellOut(dialed, member.seen());
         return WRONG_NAMES
-                .on(
-                        member.host(),
-                        describeCertificate(member, used) + " is for " + names + " and not for " + missing + ".")
-                .curedBy(adviseReissue(member, used, "that also names " + missing));
-    }
-
-    private static Optional<Finding> checkPeerCa(ObservedMember member) {
-        var others = member.others().stream()
-                .filter(other -> trustsPeer(other, other).orElse(false))
-                .toList();
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
-        var witness = others.getFirst();
-        var theirs = MemberCertificate.find(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
-        if (others.stream().noneMatch(other -> trustsPeer(other, member).orElse(true))) {
-            return MemberCertificate.find(member, Role.PEER)
-                    .map(peer -> wrongCaFinding(
-                            member, peer, "the other members trust", ", and " + theirs + " has not signed it."));
-        }
-        if (others.stream().noneMatch(other -> trustsPeer(member, other).orElse(true))) {
-            return MemberCertificate.find(member, Role.PEER_CA)
-                    .map(ca -> WRONG_CA.on(
-                                    member.host(),
-                                    describeCertificate(member, ca) + " is not the CA of the other members.")
-                            .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
-                                    + ". Then restart etcd there: it reads its CA file only at startup.")));
-        }
-        return Optional.empty();
-    }
-
-    private static Finding wrongCaFinding(
-            ObservedMember member, MemberCertificate used, String whichCa, String ending) {
-        return WRONG_CA.on(
-                        member.host(),
-                        describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
-                .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
-                .curedBy(adviseReissue(
-                        member,
-                        used,
-                        "for " + KubernetesAccessDetector.spellOut(member.host().value(), member.seen())));
-    }
-
-    /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
-    private static Optional<Boolean> trustsPeer(ObservedMember verifier, ObservedMember member) {
-        return MemberCertificate.findChain(verifier, Role.PEER_CA)
-                .filter(bundle -> bundle.all().size() <= BUNDLE_READ_LIMIT)
-                .flatMap(ca -> MemberCertificate.findChain(member, Role.PEER).map(chain -> chain.isSignedBy(ca)));
+                .on(member.host(), used.describeOn(member) + " is for " + names + " and not for " + missing + ".")
+                .curedBy(used.adviseReissue(member, "that also names " + missing));
     }
 
     private static Optional<Finding> checkPeerUsage(ObservedMember member) {
@@ -206,7 +147,7 @@ public final class CertificateMismatchDetector implements Detector {
                 || (!isStranger
                         && member.searchLog(REFUSAL_LINE).stream()
                                 .noneMatch(line -> line.at().isAfter(started)))
-                || Stream.of(new CertificateExpiryDetector(), new StaleCertificateDetector(), new UnreadCaDetector())
+                || Stream.of(new CertificateExpiryDetector(), new CaTrustDetector())
                         .flatMap(other -> other.in(seen).stream())
                         .anyMatch(Finding::matters)) {
             return Optional.empty();
@@ -248,68 +189,30 @@ public final class CertificateMismatchDetector implements Detector {
 
     private static Finding missingUsageFinding(ObservedMember member, MemberCertificate used, String usage) {
         return LACKS_USAGE
-                .on(member.host(), describeCertificate(member, used) + " lacks the usage " + usage + ".")
-                .curedBy(adviseReissue(member, used, "with the usages serverAuth and clientAuth"));
+                .on(member.host(), used.describeOn(member) + " lacks the usage " + usage + ".")
+                .curedBy(used.adviseReissue(member, "with the usages serverAuth and clientAuth"));
     }
 
-    /// Explains why the bot fails at this member's client port.
+    static boolean failsAtClientPort(ObservedMember member) {
+        return member.handshake().isPresent()
+                && (member.isSilent(EndpointView.Silence.TLS) || member.takesNoNewClient());
+    }
+
+    /// Explains why the bot fails at this member's client port. A certificate of another CA is replaced anyway.
     private static Optional<Finding> checkClientPort(ObservedMember member) {
-        var fails = member.isSilent(EndpointView.Silence.TLS) || member.takesNoNewClient();
-        if (!fails || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
+        if (!failsAtClientPort(member) || ClientPortTrust.showsForeignCertificate(member)) {
             return Optional.empty();
         }
-        var server = MemberCertificate.find(member, Role.SERVER)
-                .filter(file -> file.chain()
-                        .filter(chain -> chain.leaf().equals(tls.shown().leaf()))
-                        .isPresent())
-                .or(() -> MemberCertificate.fromHandshake(tls, Role.SERVER))
-                .orElseThrow();
-        var ca = member.vitals().credentials().authority().flatMap(Credentials.Pem::content);
-        var othersFit = member.others().stream().anyMatch(ObservedMember::isAnswering);
-        Optional<Finding> found = Optional.empty();
-        if (ca.isPresent() && !tls.shown().isSignedBy(ca.get())) {
-            found = Optional.of(wrongCaFinding(member, server, "has signed those of the other members", "."))
-                    .filter(_ -> othersFit);
-        } else if (!tls.shown().isFor(tls.dialed())) {
-            found = Optional.of(wrongNamesFinding(member, server, tls.dialed())
+        var tls = member.handshake().orElseThrow();
+        var server = MemberCertificate.findShownToClients(member);
+        if (!tls.shown().isFor(tls.dialed())) {
+            return Optional.of(wrongNamesFinding(member, server, tls.dialed())
+                    .meaning(CLIENT_IMPACT)
                     .curedBy(
                             new Cure.ByHand("Or use one of the certificate's names in my endpoints, and restart me.")));
-        } else if (!tls.shown().servesServer()) {
-            found = Optional.of(missingUsageFinding(member, server, "serverAuth"));
-        } else if (tls.refusesUs() && othersFit) {
-            var caFile = MemberCertificate.find(member, Role.CLIENT_CA)
-                    .map(MemberCertificate::name)
-                    .orElse("the --trusted-ca-file");
-            found = Optional.of(WRONG_CA.on(
-                            member.host(), member.host() + " refuses my certificate, which the other members accept.")
-                    .shownBy(member.logEvidence(TLS_ERROR_LINE))
-                    .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
-                            + " with that of the others, and check its clock. etcd reads its"
-                            + " CA file only at startup.")));
         }
-        return found.map(one -> one.meaning(
-                "I cannot connect there, and other clients may fail too. The member itself may be" + " healthy."));
-    }
-
-    private static Cure adviseReissue(ObservedMember member, MemberCertificate used, String how) {
-        var kubeadm = member.unit()
-                .flatMap(StaticPod::of)
-                .flatMap(_ -> used.kubeadmName())
-                .map(name -> " With kubeadm, move both files away and run \"kubeadm init phase certs " + name
-                        + "\" with the node's --config; a renewal would keep the old names.")
-                .orElse("");
-        return new Cure.ByHand(
-                "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
-                        + member.host() + ". etcd does not need a restart." + kubeadm
-                        + " To see the current certificate, in a root shell there:",
-                used.inspectCommand());
-    }
-
-    private static String describeCertificate(ObservedMember member, MemberCertificate used) {
-        return "On " + member.host() + ", " + (used.isFile() ? "the certificate " : "") + used.name();
-    }
-
-    private static String printableIssuer(MemberCertificate used) {
-        return Formats.sanitizeName(used.chain().map(CertificateChain::issuer).orElse(""));
+        return tls.shown().servesServer()
+                ? Optional.empty()
+                : Optional.of(missingUsageFinding(member, server, "serverAuth").meaning(CLIENT_IMPACT));
     }
 }

@@ -4,9 +4,12 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -98,6 +101,17 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
         return Optional.of(new MemberCertificate(role, name, false, facts));
     }
 
+    /// Returns what the handshake at the client port has shown, with its file if that holds the same.
+    static MemberCertificate findShownToClients(ObservedMember member) {
+        var tls = member.handshake().orElseThrow();
+        return find(member, Role.SERVER)
+                .filter(file -> file.chain()
+                        .filter(chain -> chain.leaf().equals(tls.shown().leaf()))
+                        .isPresent())
+                .or(() -> fromHandshake(tls, Role.SERVER))
+                .orElseThrow();
+    }
+
     /// The URL at which the others dial this member.
     public static Optional<Url> peerUrl(ObservedMember member) {
         var listed = member.memberList().stream()
@@ -135,5 +149,29 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
                 ? List.of("openssl x509 -noout -issuer -dates -ext subjectAltName,extendedKeyUsage -in "
                         + ShellWords.quote(name))
                 : List.of();
+    }
+
+    /// Returns the subject of a sentence.
+    String describeOn(ObservedMember member) {
+        return "On " + member.host() + ", " + (isFile ? "the certificate " : "") + name;
+    }
+
+    Cure adviseReissueFor(ObservedMember member) {
+        return adviseReissue(
+                member, "for " + KubernetesAccessDetector.spellOut(member.host().value(), member.seen()));
+    }
+
+    Cure adviseReissue(ObservedMember member, String how) {
+        var kubeadm = member.unit()
+                .flatMap(StaticPod::of)
+                .flatMap(_ -> kubeadmName())
+                .map(known -> " With kubeadm, move both files away and run \"kubeadm init phase certs " + known
+                        + "\" with the node's --config; a renewal would keep the old names.")
+                .orElse("");
+        return new Cure.ByHand(
+                "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
+                        + member.host() + ". etcd does not need a restart." + kubeadm
+                        + " To see the current certificate, in a root shell there:",
+                inspectCommand());
     }
 }

@@ -29,7 +29,9 @@ public record StartLog(List<LogLine> lines) {
 
     public static final LogPattern UNIT_STARTING_LINE = LogPattern.of("^Starting ");
     public static final LogPattern UNIT_STARTED_LINE = LogPattern.of("^Started ");
-    private static final LogPattern LISTENING_LINE = LogPattern.of("^configuring peer listeners");
+    public static final LogPattern SHUTDOWN_LINE =
+            LogPattern.of("received signal; shutting down", "received terminated signal");
+    public static final LogPattern LISTENING_LINE = LogPattern.of("^configuring peer listeners");
     public static final LogPattern LAUNCH_LINE = LogPattern.of("^Running:", "etcd Version: ");
     public static final LogPattern EXIT_LINE = LogPattern.of("[Mm]ain process exited", "Failed with result");
     private static final LogPattern DATA_DIR_LINE =

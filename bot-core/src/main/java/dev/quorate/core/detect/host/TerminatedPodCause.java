@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -16,8 +16,6 @@ import java.util.Optional;
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
 /// for the others passes no probe.
 public final class TerminatedPodCause implements HostCause {
-    private static final LogPattern SHUTDOWN_LINE =
-            LogPattern.of("received signal; shutting down", "received terminated signal");
     private static final Code CODE = new Code(
             "pod-terminated",
             Layer.HOST,
@@ -40,7 +38,7 @@ public final class TerminatedPodCause implements HostCause {
 
     /// Finds the cause in the host's last start, whether etcd is up again or not.
     static Optional<Finding> explain(ObservedHost host) {
-        var signal = host.lastStart().findEvidence(SHUTDOWN_LINE);
+        var signal = host.lastStart().findEvidence(StartLog.SHUTDOWN_LINE);
         if (signal.isEmpty() || !host.hasUnit(unit -> unit.supervisor() instanceof StaticPod)) {
             return Optional.empty();
         }

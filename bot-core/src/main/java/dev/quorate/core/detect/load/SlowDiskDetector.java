@@ -33,7 +33,7 @@ public final class SlowDiskDetector implements Detector {
             "The disk takes too long to sync.",
             "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
 
-    private static final LogPattern SLOW_SYNC_LINE = LogPattern.of("slow fdatasync", "sync duration of");
+    public static final LogPattern SLOW_SYNC_LINE = LogPattern.of("slow fdatasync", "sync duration of");
     private static final Duration STALL_LATENCY = Duration.ofSeconds(1);
     private static final Duration SLOW_LATENCY = Duration.ofMillis(128);
     private static final Duration NOTICEABLE_LATENCY = Duration.ofMillis(32);

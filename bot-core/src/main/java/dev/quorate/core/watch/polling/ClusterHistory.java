@@ -39,6 +39,8 @@ public final class ClusterHistory {
     private static final Duration REVISION_INTERVAL = Duration.ofSeconds(10);
 
     private static final int MAX_EVENTS = 30;
+    private static final int MAX_COUNTER_SAMPLES = 4;
+    private static final Duration COUNTER_INTERVAL = POINT_RETENTION.dividedBy(MAX_COUNTER_SAMPLES);
 
     /// Tells which endpoint is dialed, because the name that an observation has for it may change.
     private final UnaryOperator<Url> toDialedUrl;
@@ -66,6 +68,7 @@ public final class ClusterHistory {
     private static final class MemberSeries {
         private final List<Past.Point> recent = new ArrayList<>();
         private final List<Past.Point> sizes = new ArrayList<>();
+        private final List<Metrics> counters = new ArrayList<>();
         private Address host;
         private long secondsBetweenSizes = 60;
         private int fsyncMillis = Past.Point.NOT_READ;
@@ -76,7 +79,7 @@ public final class ClusterHistory {
         }
 
         Past.Course toCourse() {
-            return new Past.Course(recent, sizes);
+            return new Past.Course(recent, sizes, counters.stream().findFirst());
         }
     }
 
@@ -236,6 +239,10 @@ public final class ClusterHistory {
                 addEvent(at, "etcd on " + series.host + " was restarted.");
             }
             series.startedAt = startedAt;
+        }
+        if (series.counters.isEmpty()
+                || !at.isBefore(series.counters.getLast().at().plus(COUNTER_INTERVAL))) {
+            vitals.latest().ifPresent(sample -> appendBounded(series.counters, sample, MAX_COUNTER_SAMPLES));
         }
         var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
         series.fsyncMillis =

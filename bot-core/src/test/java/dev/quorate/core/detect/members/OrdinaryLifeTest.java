@@ -32,10 +32,9 @@ import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SshRouteDetector;
 import dev.quorate.core.detect.certificates.BotCertificateDetector;
+import dev.quorate.core.detect.certificates.CaTrustDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiryDetector;
 import dev.quorate.core.detect.certificates.CertificateMismatchDetector;
-import dev.quorate.core.detect.certificates.StaleCertificateDetector;
-import dev.quorate.core.detect.certificates.UnreadCaDetector;
 import dev.quorate.core.detect.data.DeletedKeysDetector;
 import dev.quorate.core.detect.data.QuotaDetector;
 import dev.quorate.core.detect.data.QuotaForecastDetector;
@@ -96,8 +95,7 @@ final class OrdinaryLifeTest {
             LowDiskDetector.class,
             ClockSkewDetector.class,
             PeerSchemeDetector.class,
-            UnreadCaDetector.class,
-            StaleCertificateDetector.class,
+            CaTrustDetector.class,
             OpenRunDetector.class);
 
     private static final String THIRD = Scene.id(3).hex();

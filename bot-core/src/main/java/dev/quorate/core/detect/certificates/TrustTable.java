@@ -1,0 +1,183 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
+import dev.quorate.core.finding.Clue;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Which CA has signed each member's peer certificate, and which CAs each member trusts, on disk and in its running
+/// process. The two differ, because etcd reads its certificate at every handshake, and its CA file only at startup.
+///
+/// A process does not tell what it has read. A CA in its file counts as unread only with one of these proofs:
+///
+/// - The CA was issued after the process started.
+/// - The client port names the CAs that it accepts, and leaves this one out.
+/// - The file has changed since the start, and the process logs a member with this CA as an `unknown authority`.
+record TrustTable(List<Row> rows) {
+    /// Of a larger bundle, such as the system's, only the beginning is read.
+    private static final int BUNDLE_READ_LIMIT = 6;
+
+    /// For the clock of whoever has signed a CA.
+    private static final Duration ISSUE_MARGIN = Duration.ofSeconds(5);
+
+    private static final LogPattern UNKNOWN_CA_LINE =
+            LogPattern.of("^rejected connection(?! on client).*signed by unknown authority");
+
+    /// `presented` and `caFile` are empty if they were not read. `unread` are CAs of that file.
+    record Row(
+            ObservedMember member,
+            Optional<MemberCertificate> presented,
+            Optional<MemberCertificate> caFile,
+            List<CertificateChain> unread) {
+        List<CertificateChain> onDisk() {
+            return caFile.flatMap(MemberCertificate::chain)
+                    .map(CertificateChain::each)
+                    .orElse(List.of());
+        }
+
+        /// Returns the CAs in this member's file that have signed the other's certificate.
+        List<CertificateChain> signersOf(Row other) {
+            return onDisk().stream()
+                    .filter(ca ->
+                            other.chain().filter(chain -> chain.isSignedBy(ca)).isPresent())
+                    .toList();
+        }
+
+        boolean trustsOnDisk(Row other) {
+            return !signersOf(other).isEmpty();
+        }
+
+        /// False also if a file was not read, or not to its end.
+        boolean rejectsOnDisk(Row other) {
+            return !onDisk().isEmpty()
+                    && onDisk().size() <= BUNDLE_READ_LIMIT
+                    && other.chain().isPresent()
+                    && !trustsOnDisk(other);
+        }
+
+        boolean rejectsUntilRestart(Row other) {
+            return !equals(other) && member.isRunning() && trustsOnDisk(other) && unread.containsAll(signersOf(other));
+        }
+
+        boolean hasReadNoCa() {
+            return !unread.isEmpty() && unread.containsAll(onDisk());
+        }
+
+        private Optional<CertificateChain> chain() {
+            return presented.flatMap(MemberCertificate::chain);
+        }
+    }
+
+    static TrustTable of(ClusterState seen) {
+        var files = ObservedMember.all(seen).stream()
+                .map(member -> new Row(
+                        member,
+                        MemberCertificate.find(member, Role.PEER),
+                        MemberCertificate.find(member, Role.PEER_CA),
+                        List.of()))
+                .toList();
+        return new TrustTable(files.stream()
+                .map(row -> new Row(row.member(), row.presented(), row.caFile(), findUnread(row, files)))
+                .toList());
+    }
+
+    List<Row> othersThan(Row row) {
+        return rows.stream().filter(other -> !other.equals(row)).toList();
+    }
+
+    /// Returns the members whose files accept this one, and whose processes do not.
+    List<Row> findRejecting(Row row) {
+        return rows.stream().filter(other -> other.rejectsUntilRestart(row)).toList();
+    }
+
+    /// Returns the CAs in one of a member's files that its start time or its client port proves unread.
+    static List<CertificateChain> findUnreadCas(ObservedMember member, MemberCertificate file) {
+        var started = member.process().map(HostExam.EtcdProcess::started);
+        var isOfClientPort = MemberCertificate.find(member, Role.CLIENT_CA)
+                .filter(clients -> clients.name().equals(file.name()))
+                .isPresent();
+        var named = isOfClientPort
+                ? member.handshake().map(Contact.Tls::authorities).orElse(List.of())
+                : List.<String>of();
+        return file.chain().stream()
+                .flatMap(bundle -> bundle.each().stream())
+                .filter(ca -> (started.isPresent()
+                                && ca.from().isAfter(started.get().plus(ISSUE_MARGIN))
+                                && ca.from().isBefore(member.hostTime()))
+                        || (!named.isEmpty() && !named.contains(ca.subject())))
+                .toList();
+    }
+
+    static List<LogLine> findRejections(Row verifier, Row caller) {
+        return verifier
+                .member()
+                .searchLog(PeerLines.REJECTED_CALLER, caller.member().host().value())
+                .stream()
+                .filter(UNKNOWN_CA_LINE::matches)
+                .toList();
+    }
+
+    private static List<CertificateChain> findUnread(Row row, List<Row> all) {
+        var logged = all.stream()
+                .filter(caller ->
+                        hasCaFileChanged(row) && !findRejections(row, caller).isEmpty())
+                .flatMap(caller -> row.signersOf(caller).stream());
+        var proven = row.caFile().stream().flatMap(file -> findUnreadCas(row.member(), file).stream());
+        return Stream.concat(proven, logged).distinct().toList();
+    }
+
+    private static boolean hasCaFileChanged(Row row) {
+        var changed = row.member()
+                .inspection()
+                .flatMap(exam -> row.caFile().flatMap(file -> exam.timeline().of(file.name())));
+        var process = row.member().process();
+        return changed.isPresent()
+                && process.isPresent()
+                && changed.get().changed().isAfter(process.get().started());
+    }
+
+    /// Returns the table as evidence. Members that are alike share a line, and one whose files were not read has none.
+    List<Clue> describe() {
+        var hostsByText = rows.stream()
+                .filter(row -> row.chain().isPresent() && !row.onDisk().isEmpty())
+                .collect(Collectors.groupingBy(
+                        this::describe, LinkedHashMap::new, Collectors.mapping(Row::member, Collectors.toList())));
+        return hostsByText.entrySet().stream()
+                .map(line -> Clue.read(
+                        line.getValue().getFirst().seen().at(),
+                        ObservedMember.listHosts(line.getValue()) + ": " + line.getKey()))
+                .toList();
+    }
+
+    private String describe(Row row) {
+        var issuer = rows.stream()
+                .flatMap(other -> other.signersOf(row).stream())
+                .findFirst()
+                .map(this::name)
+                .orElse(Formats.sanitizeName(row.chain().orElseThrow().issuer()) + ", which is in no CA file");
+        var inFile = row.onDisk().stream()
+                .map(ca -> name(ca) + (row.unread().contains(ca) ? " (not read by etcd)" : ""))
+                .toList();
+        return "The certificate is from " + issuer + ". The CA file has " + Amounts.list(inFile) + ".";
+    }
+
+    /// A playbook gives a new CA the name of the old one, so the name alone does not tell them apart.
+    private String name(CertificateChain ca) {
+        return Formats.sanitizeName(ca.subject()) + " of " + Utc.day(ca.from());
+    }
+}

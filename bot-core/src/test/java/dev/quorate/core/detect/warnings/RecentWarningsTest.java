@@ -1,0 +1,206 @@
+package dev.quorate.core.detect.warnings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.detect.LogCorpus;
+import dev.quorate.core.detect.Ward;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.question.DiagnoseQuestion;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RecentWarningsTest {
+    private static final Duration A_WHILE = Duration.ofMinutes(20);
+    private static final Pattern TIME = Pattern.compile("\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?");
+    private static final Pattern MEMBER = Pattern.compile("member (\\d) (\\w+)");
+    private static final String STALL = warning("wal/wal.go:805", "slow fdatasync", "\"took\":\"11.0s\"");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"healthy", "rolling-restart", "replacement"})
+    void nothing_stands_out_in_the_recorded_logs_of_ordinary_work(String recording) {
+        var variants = LogCorpus.read(recording);
+        // Without their prefix, these lines have no time.
+        variants.remove("3.4/journal");
+
+        assertThat(variants).hasSize(7).allSatisfy((variant, lines) -> {
+            assertThat(lines).as(variant).anyMatch(LogLine::isTrouble);
+            assertThat(evidence(replay(lines, _ -> true))).as(variant).isEmpty();
+        });
+    }
+
+    @Test
+    void the_same_lines_about_a_peer_stand_out_if_nobody_has_restarted() {
+        var lines = LogCorpus.read("rolling-restart").get("3.6/json");
+
+        assertThat(evidence(replay(lines, LogLine::isTrouble))).anyMatch(line -> line.contains("peer"));
+    }
+
+    @Test
+    void two_stalls_long_ago_lead_the_answer_before_the_slow_requests_that_they_caused() {
+        var ward = new Ward()
+                .logs(1, 90, slowRequest("11.2s"), A_WHILE)
+                .logs(1, 2, STALL, A_WHILE)
+                .logs(1, 90, warning("v3rpc/interceptor.go:197", "request stats", "\"time spent\":\"11s\""), A_WHILE);
+
+        var answer = diagnose(ward);
+
+        assertThat(answer.verdict()).isEqualTo(Report.Verdict.HEALTHY);
+        assertThat(answer.text())
+                .containsSubsequence(
+                        "UTC  2 times on 10.0.1.1: slow fdatasync (11.0s)",
+                        "90 times on 10.0.1.1: apply request took too long (11.2s)",
+                        "The disk of 10.0.1.1 has stalled")
+                .doesNotContain("request stats");
+        assertThat(answer.withoutLogs().text()).doesNotContain("fdatasync");
+    }
+
+    @Test
+    void a_kind_that_no_pattern_knows_is_counted_across_members_whatever_its_numbers() {
+        var ward = new Ward()
+                .logs(1, 1, warning("x/y.go:1", "the gizmo 7 is wobbly", "\"error\":\"code 17\""), A_WHILE)
+                .logs(3, 2, warning("x/y.go:1", "the gizmo 12 is wobbly", "\"error\":\"code 4\""));
+
+        assertThat(evidence(ward.seen()))
+                .containsExactly("3 times on 10.0.1.1 and 10.0.1.3: the gizmo 12 is wobbly: code 4");
+    }
+
+    @Test
+    void a_rejected_client_is_named_and_a_port_check_is_not() {
+        var ward = new Ward()
+                .logs(1, 500, rejected("10.0.1.250", "EOF"))
+                .logs(1, 3, rejected("10.0.9.7", "tls: failed to verify certificate: x509: certificate has expired"));
+
+        assertThat(evidence(ward.seen())).singleElement().asString().startsWith("3 times on 10.0.1.1, from 10.0.9.7: ");
+    }
+
+    @Test
+    void requests_that_are_a_little_slow_stand_out_only_if_they_are_many() {
+        assertThat(evidence(new Ward().logs(2, 29, slowRequest("180ms")).seen()))
+                .isEmpty();
+        assertThat(evidence(new Ward().logs(2, 30, slowRequest("180ms")).seen()))
+                .hasSize(1);
+    }
+
+    @Test
+    void a_line_of_more_than_an_hour_ago_is_no_news() {
+        assertThat(evidence(new Ward().logs(1, 2, STALL, Duration.ofMinutes(61)).seen()))
+                .isEmpty();
+    }
+
+    @Test
+    void what_a_finding_quotes_is_not_shown_twice() {
+        assertThat(diagnose(new Ward().logs(1, 5, STALL)).text()).containsOnlyOnce("slow fdatasync");
+    }
+
+    @Test
+    void of_many_kinds_each_part_of_etcd_gets_a_line_and_the_rest_is_counted() {
+        var ward = new Ward().logs(1, 1, warning("auth/store.go:9", "rare", "\"a\":1"));
+        "ghijklm"
+                .chars()
+                .forEach(letter ->
+                        ward.logs(1, 9, warning("rafthttp/a.go:" + letter, "often " + (char) letter, "\"a\":1")));
+
+        var found = RecentWarnings.detect(ward.seen(), List.of()).orElseThrow();
+
+        assertThat(found.evidence()).hasSize(5).anyMatch(clue -> clue.text().endsWith("rare"));
+        assertThat(found.meaning()).contains("3 more kinds");
+    }
+
+    @Test
+    void without_a_log_the_counters_tell_what_has_risen_within_the_hour() {
+        var before = new Ward().withoutSsh().has(2, Metric.SLOW_APPLIES, 400).seen();
+        var hourAgo = before.exam().of(Scene.client(2)).orElseThrow().latest();
+        var past = new Past(Map.of(Scene.address(2), new Past.Course(List.of(), List.of(), hourAgo)), List.of());
+        var after = new Ward().withoutSsh().has(2, Metric.SLOW_APPLIES, 450).seen();
+
+        assertThat(evidence(before.with(before.exam().after(past)))).isEmpty();
+        assertThat(evidence(after.with(after.exam().after(past))))
+                .singleElement()
+                .asString()
+                .startsWith("10.0.1.2, slow requests: 50 since");
+        assertThat(evidence(after)).as("450 in the day since its start").isEmpty();
+    }
+
+    /// Gives each member its part of a recording, so that the recording ends a while ago.
+    private static ClusterState replay(List<LogLine> recorded, Predicate<LogLine> keeps) {
+        var ids = new HashMap<String, String>();
+        recorded.stream()
+                .map(line -> MEMBER.matcher(line.text()))
+                .filter(found -> found.matches())
+                .forEach(found -> ids.put(
+                        found.group(2),
+                        Scene.id(Integer.parseInt(found.group(1))).hex()));
+        var first = recorded.stream()
+                .flatMap(line -> findTime(line).stream())
+                .findFirst()
+                .orElseThrow();
+        var logs = IntStream.range(0, 3).mapToObj(_ -> new ArrayList<LogLine>()).toList();
+        var number = 1;
+        var at = Scene.AT.minus(A_WHILE);
+        for (var line : recorded) {
+            var header = MEMBER.matcher(line.text());
+            number = header.matches() ? Integer.parseInt(header.group(1)) : number;
+            at = findTime(line)
+                    .map(time -> Scene.AT.minus(A_WHILE).plus(Duration.between(first, time)))
+                    .orElse(at);
+            var text = ids.entrySet().stream()
+                    .reduce(line.text(), (all, id) -> all.replace(id.getKey(), id.getValue()), (one, _) -> one);
+            if (keeps.test(line)) {
+                logs.get(number - 1).add(new LogLine(at, text));
+            }
+        }
+        var ward = new Ward();
+        IntStream.rangeClosed(1, 3)
+                .forEach(each -> ward.examined(each, exam -> exam.with(WarningLog.of(logs.get(each - 1), true))));
+        return ward.seen();
+    }
+
+    private static Optional<LocalTime> findTime(LogLine line) {
+        return TIME.matcher(line.text()).results().findFirst().map(found -> LocalTime.parse(found.group()));
+    }
+
+    private static Report diagnose(Ward ward) {
+        return new DiagnoseQuestion().answerOnce(Optional.empty(), ward.seen(), Planner.NONE);
+    }
+
+    private static List<String> evidence(ClusterState seen) {
+        return RecentWarnings.detect(seen, List.of()).map(Finding::evidence).orElse(List.of()).stream()
+                .map(Clue::text)
+                .toList();
+    }
+
+    private static String slowRequest(String took) {
+        return warning("txn/util.go:93", "apply request took too long", "\"took\":\"" + took + "\"");
+    }
+
+    private static String rejected(String caller, String error) {
+        return warning(
+                "embed/config_logging.go:170",
+                "rejected connection on client endpoint",
+                "\"remote-addr\":\"" + caller + ":4711\",\"error\":\"" + error + "\"");
+    }
+
+    private static String warning(String caller, String message, String fields) {
+        return "{\"level\":\"warn\",\"caller\":\"" + caller + "\",\"msg\":\"" + message + "\"," + fields + "}";
+    }
+}
