@@ -15,6 +15,7 @@ import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.load.OpenFilesDetector;
 import dev.quorate.core.finding.Clue;
@@ -43,7 +44,11 @@ public final class RecurringLimitDetector implements Detector {
     private static final Duration LOOKBACK = Duration.ofDays(7);
 
     /// `happened` is a clause. `meaning` and `cures` are of the present.
-    private record Limit(Clue evidence, String happened, String meaning, List<Cure> cures) {
+    private record Limit(Clue evidence, String happened, String meaning, List<Cure> cures, boolean isSlowStart) {
+        Limit(Clue evidence, String happened, String meaning, List<Cure> cures) {
+            this(evidence, happened, meaning, cures, false);
+        }
+
         Limit(LogLine line, String happened, String meaning, List<Cure> cures) {
             this(Clue.logged(line), happened, meaning, cures);
         }
@@ -77,13 +82,18 @@ public final class RecurringLimitDetector implements Detector {
                 .flatMap(Optional::stream)
                 .filter(limit -> !host.hasNewSettingsSince(limit.evidence().at()))
                 .max(Comparator.comparing(limit -> limit.evidence().at()))
-                .map(limit -> CODE.on(
-                                host.address(),
-                                "etcd on " + host.address() + " " + limit.happened() + " at "
-                                        + Utc.day(limit.evidence().at()) + ", and its settings have not changed since.")
-                        .shownBy(limit.evidence())
-                        .meaning("It works now, but that can happen again. " + limit.meaning())
-                        .curedBy(limit.cures()));
+                .map(limit -> toFinding(host, limit));
+    }
+
+    private static Finding toFinding(ObservedHost host, Limit limit) {
+        var finding = CODE.on(
+                        host.address(),
+                        "etcd on " + host.address() + " " + limit.happened() + " at "
+                                + Utc.day(limit.evidence().at()) + ", and its settings have not changed since.")
+                .shownBy(limit.evidence())
+                .meaning("It works now, but that can happen again. " + limit.meaning())
+                .curedBy(limit.cures());
+        return limit.isSlowStart() ? OldHistory.addTo(finding, host.seen()) : finding;
     }
 
     /// A host that has booted since may have more memory now. The kernel does not say whose etcd it has killed, so
@@ -128,11 +138,12 @@ public final class RecurringLimitDetector implements Detector {
         return log.find(StartTimeoutCause.TIMEOUT_LINE)
                 .filter(_ -> seconds > 0 && unit.restart().equals("no"))
                 .map(line -> new Limit(
-                        line.line(),
+                        Clue.logged(line.line()),
                         "was ended by systemd during a slow start",
                         "TimeoutStartSec is " + Amounts.duration(Duration.ofSeconds(seconds))
                                 + ", and systemd does not try again.",
-                        List.of(cure)));
+                        List.of(cure),
+                        true));
     }
 
     private static Optional<Limit> findOpenFiles(ObservedHost host, StartLog log) {

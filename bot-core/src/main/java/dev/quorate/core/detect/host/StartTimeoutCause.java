@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -61,6 +62,7 @@ public final class StartTimeoutCause implements HostCause {
                                 + " hit the same timeout.")
                         .curedBy(new HostCures(host)
                                 .overrideUnit(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
+                .map(finding -> OldHistory.addTo(finding, host.seen()))
                 .flatMap(finding -> ends.find(TIMEOUT_LINE)
                         .map(line -> new LoggedFaultCheck(host).confirmFinding(line.line(), finding, past))
                         .orElse(Optional.of(finding)));

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -44,17 +45,20 @@ public final class TerminatedPodCause implements HostCause {
         }
         var at = host.address();
         return Optional.of(CODE.on(at, "etcd on " + at + " did not crash: it was told to shut down.")
-                .shownBy(signal)
-                .meaning("Its data is not the cause. If this repeats, kubelet is stopping the pod: either a probe"
-                        + " fails, or kubelet and containerd use different cgroup drivers.")
-                .curedBy(new Cure.ByHand(
-                        "On " + at + ", look for failed probes. If there are some, raise their failureThreshold in "
-                                + Container.MANIFEST + ".",
-                        "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"))
-                .curedBy(new Cure.ByHand(
-                        "If there are none, compare the cgroup drivers. If kubelet uses the systemd driver,"
-                                + " containerd needs SystemdCgroup = true.",
-                        "grep cgroupDriver /var/lib/kubelet/config.yaml",
-                        "containerd config dump | grep SystemdCgroup")));
+                        .shownBy(signal)
+                        .meaning("Its data is not the cause. If this repeats, kubelet is stopping the pod: either a"
+                                + " probe fails, or kubelet and containerd use different cgroup drivers.")
+                        .curedBy(new Cure.ByHand(
+                                "On " + at
+                                        + ", look for failed probes. If there are some, raise their failureThreshold"
+                                        + " in "
+                                        + Container.MANIFEST + ".",
+                                "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"))
+                        .curedBy(new Cure.ByHand(
+                                "If there are none, compare the cgroup drivers. If kubelet uses the systemd driver,"
+                                        + " containerd needs SystemdCgroup = true.",
+                                "grep cgroupDriver /var/lib/kubelet/config.yaml",
+                                "containerd config dump | grep SystemdCgroup")))
+                .map(finding -> OldHistory.addTo(finding, host.seen()));
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate.KubeletProbe;
+import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -76,7 +77,7 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
                             "Check that it reaches the other pods. Its log says why the probe has failed:",
                             "logs " + pod.name() + " -c " + pod.template().container() + " --previous"));
         }
-        return finding.meaning("etcd did not answer the probe in time. Each restart makes a slow member slower, so"
+        var slow = finding.meaning("etcd did not answer the probe in time. Each restart makes a slow member slower, so"
                         + " check its disk and its CPU limit too.")
                 .curedBy(KubectlScript.changeTemplate(
                         pod,
@@ -86,6 +87,7 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
                                 + pod.template().container() + "\",\"" + name()
                                 + "Probe\":{\"periodSeconds\":10,\"timeoutSeconds\":10,"
                                 + "\"failureThreshold\":60}}]}}}}'"));
+        return OldHistory.addTo(slow, pod.seen());
     }
 
     /// While the cluster's fault lasts, its own finding has the cure.

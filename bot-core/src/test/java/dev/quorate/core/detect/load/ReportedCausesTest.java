@@ -8,16 +8,24 @@ import static dev.quorate.core.detect.BrokenHost.fatal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.BrokenHost;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.host.StartTimeoutCause;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import java.time.Duration;
@@ -62,6 +70,33 @@ final class ReportedCausesTest {
                 .logs(STARTING, TIMED_OUT, FAILED)
                 .ended("activating", "timeout")
                 .finding("start-timeout");
+    }
+
+    @Test
+    void a_slow_start_names_the_share_of_old_history_where_that_was_read() {
+        var slow = findSlowStart(Map.of(Metric.KEYS, 36.0, Metric.REVISION, 12_001.0, Metric.COMPACTED, 0.0));
+        assertThat(BrokenHost.evidence(slow)).contains("10.0.1.1 keeps 12,000 revisions of 36 keys.");
+        assertThat(slow.meaning()).contains("at least 99% of them are old history");
+        assertThat(commands(slow)).endsWith("free space");
+
+        var compacted = findSlowStart(Map.of(Metric.KEYS, 36.0, Metric.REVISION, 12_001.0, Metric.COMPACTED, 11_900.0));
+        var unread = findSlowStart(Map.of(Metric.KEYS, 36.0, Metric.REVISION, 12_001.0));
+        assertThat(List.of(compacted, unread))
+                .allSatisfy(finding -> assertThat(finding.toString()).doesNotContain("revision"));
+    }
+
+    private static Finding findSlowStart(Map<Metric, Double> values) {
+        var seen = timedOutAfterReady(6).seen();
+        var series = new HashMap<Metrics.Series, Double>();
+        values.forEach((metric, value) ->
+                series.put(new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), value));
+        var vitals = new Vitals(
+                Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of(new Metrics(Scene.AT, series)));
+        var sampled = seen.with(
+                seen.exam().withEndpoints(Map.of(seen.endpoints().getFirst().endpoint(), vitals)));
+        return new StartTimeoutCause()
+                .detect(ObservedHost.at(Scene.address(2), sampled).orElseThrow())
+                .orElseThrow();
     }
 
     @Test
