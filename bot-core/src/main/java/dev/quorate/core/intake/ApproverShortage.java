@@ -4,66 +4,73 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.plan.Plan;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
-import dev.quorate.core.recording.Notifier;
-import dev.quorate.core.run.Place;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
-/// Refuses a plan that the configured people cannot approve, so that nobody waits for it to expire.
+/// Why the configured people cannot approve somebody's plan. Such a plan is refused, so that nobody waits for it to
+/// expire, and `quorate check` reports it beforehand.
 ///
-/// - `rooms`: those of the plan's cluster
-record ApproverShortage(People people, Notifier notifier, List<String> rooms) {
+/// - `lacksLogin`: there are enough approvers, but none for the terminal
+public record ApproverShortage(Rule rule, String why, boolean lacksLogin) {
+
+    /// The people who can speak in the rooms of a cluster, and the names of those with a login for the terminal.
+    public record Speakers(ClusterName cluster, List<Person> all, List<String> withLogin) {
+        /// `hasRoom` says whether accounts of a kind, such as `unix`, have a room of the cluster.
+        public static Speakers of(ClusterName cluster, People people, Predicate<String> hasRoom) {
+            var all = listWithAccount(people, hasRoom);
+            var withLogin = listWithAccount(people, TerminalApproval.ACCOUNT_KIND::equals);
+            return new Speakers(
+                    cluster, all, withLogin.stream().map(Person::name).toList());
+        }
+
+        private static List<Person> listWithAccount(People people, Predicate<String> isKind) {
+            return people.all().stream()
+                    .filter(person -> people.accounts(person.name()).stream()
+                            .map(People.Account::chat)
+                            .anyMatch(isKind))
+                    .toList();
+        }
+    }
+
+    public static Optional<ApproverShortage> find(Rule rule, String asker, Speakers speakers) {
+        var names = speakers.all().stream()
+                .filter(person -> rule.allows(person) && !person.name().equals(asker))
+                .map(Person::name)
+                .sorted()
+                .toList();
+        if (names.size() < rule.approvals()) {
+            var why =
+                    "It needs " + Amounts.count(rule.approvals(), "approval") + " from " + rule.groupNames() + " (not "
+                            + asker + "), and "
+                            + (names.isEmpty() ? "nobody else" : "only " + Amounts.list(names))
+                            + " in that group has an account for the rooms of " + speakers.cluster() + ".";
+            return Optional.of(new ApproverShortage(rule, why, false));
+        }
+        if (rule.terminalApproval() && names.stream().noneMatch(speakers.withLogin()::contains)) {
+            var why = "It needs an approval in the terminal, and nobody in " + rule.groupNames() + " but " + asker
+                    + " has a login there.";
+            return Optional.of(new ApproverShortage(rule, why, true));
+        }
+        return Optional.empty();
+    }
 
     /// - `command`: the request as one would type it
     /// - `accountKind`: that of the asker's chat, where a colleague will most likely approve
-    Optional<Refusal> findRefusal(Plan plan, Rule rule, String command, String accountKind) {
-        var asker = plan.ask().asker();
-        var approvers = people.all().stream()
-                .filter(person -> rule.allows(person) && !person.name().equals(asker))
-                .filter(person -> listAccountKinds(person).anyMatch(this::hasRoom))
-                .toList();
-        String why;
-        var colleague = "LOGIN";
-        if (approvers.size() < rule.approvals()) {
-            var names = approvers.stream().map(Person::name).sorted().toList();
-            why = "It needs " + Amounts.count(rule.approvals(), "approval") + " from " + rule.groupNames() + " (not "
-                    + asker + "), and "
-                    + (names.isEmpty() ? "nobody else" : "only " + Amounts.list(names))
-                    + " in that group has an account for the rooms of "
-                    + plan.ask().cluster() + ".";
-            if (!accountKind.equals(TerminalApproval.ACCOUNT_KIND) && !rule.terminalApproval()) {
-                colleague = "NAME --accounts " + accountKind + ":ID";
-            }
-        } else if (rule.terminalApproval()
-                && approvers.stream()
-                        .flatMap(this::listAccountKinds)
-                        .noneMatch(TerminalApproval.ACCOUNT_KIND::equals)) {
-            why = "It needs an approval in the terminal, and nobody in " + rule.groupNames() + " but " + asker
-                    + " has a login there.";
-        } else {
-            return Optional.empty();
-        }
-        return Optional.of(new Refusal(
+    Refusal toRefusal(String command, String accountKind) {
+        var colleague = accountKind.equals(TerminalApproval.ACCOUNT_KIND) || rule.terminalApproval()
+                ? "LOGIN"
+                : "NAME --accounts " + accountKind + ":ID";
+        return new Refusal(
                 RefusalCode.SECOND_PERSON_NEEDED,
                 "I posted no plan, because too few people could approve it.",
                 why,
                 "To add a colleague, run `quorate init --add-person " + colleague
                         + "` and `quorate reload` on the bot's machine,"
-                        + " and ask again. To see the plan and its commands, say `preview " + command + "`."));
-    }
-
-    private Stream<String> listAccountKinds(Person person) {
-        return people.accounts(person.name()).stream().map(People.Account::chat);
-    }
-
-    private boolean hasRoom(String accountKind) {
-        return notifier.chatForAccounts(accountKind).stream()
-                .anyMatch(chat -> rooms.stream()
-                        .anyMatch(room -> new Place(room, "").chat().equals(chat.chat())));
+                        + " and ask again. To see the plan and its commands, say `preview " + command + "`.");
     }
 }

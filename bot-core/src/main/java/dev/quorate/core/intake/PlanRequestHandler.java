@@ -127,21 +127,26 @@ public record PlanRequestHandler(
                 preview(incoming, denials.addTo(plan, incoming.text()), queue, attempt.seen());
             }
             case Plan plan -> {
-                var shortage = new ApproverShortage(
-                                people, notifier, queue.inventory().rooms())
-                        .findRefusal(
-                                plan,
-                                policy.ruleFor(plan),
-                                formatCommand(incoming, plan, planRequest),
-                                incoming.account().chat());
+                var speakers = ApproverShortage.Speakers.of(queue.name(), people, kind -> hasRoom(queue, kind));
+                var shortage =
+                        ApproverShortage.find(policy.ruleFor(plan), plan.ask().asker(), speakers);
                 if (shortage.isPresent()) {
-                    notifier.refuseInRoom(incoming, shortage.get());
+                    var command = formatCommand(incoming, plan, planRequest);
+                    notifier.refuseInRoom(
+                            incoming,
+                            shortage.get().toRefusal(command, incoming.account().chat()));
                     return;
                 }
                 var explained = addMissingReason(plan, planRequest, attempt.seen(), queue.cluster());
                 propose(incoming, denials.addTo(explained, incoming.text()), queue);
             }
         }
+    }
+
+    private boolean hasRoom(RunQueue queue, String accountKind) {
+        return notifier.chatForAccounts(accountKind).stream()
+                .anyMatch(chat -> queue.inventory().rooms().stream()
+                        .anyMatch(room -> new Place(room, "").chat().equals(chat.chat())));
     }
 
     /// Returns the request as one would type it in this room, without its reason.

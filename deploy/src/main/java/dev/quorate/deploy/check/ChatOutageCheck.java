@@ -60,12 +60,10 @@ final class ChatOutageCheck {
         return lines;
     }
 
-    /// Leaves out a rule that all people together cannot meet, because [PolicyCheck] warns of it.
+    /// Leaves out a rule that all people together cannot meet, because [PolicyCheck] reports it.
     private static Optional<Gap> findGap(Configuration configuration, ClusterName cluster, Set<String> otherChats) {
         var people = configuration.people();
-        var accountKeys = otherChats.stream()
-                .map(chat -> chat.equals("console") ? "unix" : chat)
-                .toList();
+        var accountKeys = otherChats.stream().map(PolicyCheck::toAccountKind).toList();
         var names = new HashSet<String>();
         accountKeys.forEach(key -> names.addAll(people.namesOn(key).values()));
         var left = people.all().stream()

@@ -1,16 +1,25 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.intake.ApproverShortage;
+import dev.quorate.core.intake.ApproverShortage.Speakers;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.run.Place;
 import dev.quorate.deploy.config.Configuration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks whether there are enough approvers, even when one of them is the person who asks.
+/// Checks that the requests of everybody who can ask for a plan could be approved. A team that is still too small for
+/// a default rule only gets a warning, because that is how every installation begins.
 public final class PolicyCheck {
     private static final int MAX_NAMED_CLUSTERS = 3;
 
@@ -35,8 +44,17 @@ public final class PolicyCheck {
         var lines = new ArrayList<CheckLine>();
         groups.forEach((policy, clusters) -> {
             var where = groups.size() > 1 ? " in " + listClusters(clusters) : "";
+            var speakers = listSpeakers(configuration, Set.copyOf(clusters));
             for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
-                lines.add(checkRule(configuration, risk.word() + where, policy.ruleFor(risk)));
+                var rule = policy.ruleFor(risk);
+                var size = checkGroupSize(configuration, risk.word() + where, rule);
+                var isNewTeam = size.level() == CheckLine.Level.WARN
+                        && rule.equals(ApprovalPolicy.defaults().ruleFor(risk));
+                lines.add(
+                        isNewTeam
+                                ? size
+                                : findLockout(risk.word() + where, rule, speakers)
+                                        .orElse(size));
             }
         });
         return lines;
@@ -52,21 +70,57 @@ public final class PolicyCheck {
                         : "");
     }
 
-    private static CheckLine checkRule(Configuration configuration, String name, Rule rule) {
+    /// Clusters whose rooms are in the same chats have the same speakers, so one stands for them all.
+    private static List<Speakers> listSpeakers(Configuration configuration, Set<ClusterName> clusters) {
+        var byKinds = new LinkedHashMap<Set<String>, Speakers>();
+        for (var cluster : configuration.inventories()) {
+            if (clusters.contains(cluster.name())) {
+                byKinds.computeIfAbsent(
+                        cluster.rooms().stream()
+                                .map(room -> toAccountKind(new Place(room, "").chat()))
+                                .collect(Collectors.toSet()),
+                        kinds -> Speakers.of(cluster.name(), configuration.people(), kinds::contains));
+            }
+        }
+        return List.copyOf(byKinds.values());
+    }
+
+    static String toAccountKind(String chat) {
+        return chat.equals("console") ? TerminalApproval.ACCOUNT_KIND : chat;
+    }
+
+    private static Optional<CheckLine> findLockout(String name, Rule rule, List<Speakers> byCluster) {
+        return byCluster.stream()
+                .flatMap(speakers -> speakers.all().stream()
+                        .map(Person::name)
+                        .sorted()
+                        .flatMap(
+                                asker -> ApproverShortage.find(rule, asker, speakers)
+                                        .map(shortage -> describeLockout(name, asker, shortage))
+                                        .stream()))
+                .findFirst();
+    }
+
+    private static CheckLine describeLockout(String name, String asker, ApproverShortage shortage) {
+        var groups = shortage.rule().groupNames();
+        return CheckLine.fail(
+                "policy " + name + ": a request of " + asker + " can never be approved. " + shortage.why(),
+                shortage.lacksLogin()
+                        ? "under `people`, write unix: LOGIN for a second person in " + groups
+                        : "under `people`, add people to " + groups + ", or give them accounts for those rooms");
+    }
+
+    private static CheckLine checkGroupSize(Configuration configuration, String name, Rule rule) {
         var allowed = configuration.people().countInGroups(rule.from());
         var what = "policy " + name + ": needs " + Amounts.count(rule.approvals(), "approval") + " from "
-                + listGroups(rule) + ", which has " + Amounts.count(allowed, "person", "people");
+                + rule.groupNames() + ", which has " + Amounts.count(allowed, "person", "people");
         if (allowed < rule.approvals()) {
-            return CheckLine.warn(what + "; such a plan can never run", "add people to " + listGroups(rule));
+            return CheckLine.warn(what + "; such a plan can never run", "add people to " + rule.groupNames());
         }
         return allowed == rule.approvals()
                 ? CheckLine.warn(
                         what + "; if one of them requests the plan, too few are left to approve it",
-                        "add " + (rule.approvals() + 1 - allowed) + " more to " + listGroups(rule))
+                        "add " + (rule.approvals() + 1 - allowed) + " more to " + rule.groupNames())
                 : CheckLine.ok(what);
-    }
-
-    private static String listGroups(Rule rule) {
-        return String.join(", ", rule.from().stream().sorted().toList());
     }
 }

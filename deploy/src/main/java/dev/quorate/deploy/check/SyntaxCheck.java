@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a valid configuration shows by itself, without any connection. It only warns. Pure.
+/// What a valid configuration shows by itself, without any connection. Pure.
 public final class SyntaxCheck {
 
     private static final int PEER_PORT = 2380;
