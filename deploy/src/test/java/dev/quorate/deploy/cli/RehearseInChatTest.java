@@ -132,6 +132,8 @@ final class RehearseInChatTest {
                         RehearsalBot.QUESTIONS.getFirst(),
                         RehearsalBot.QUESTIONS.getLast(),
                         "Replace member 10.0.1.2");
+        slack.person(SLACK_USER).mentions(SLACK_ROOM, "give me a timeline for the postmortem");
+        Await.until("the post-mortem", () -> slack.sent(SLACK_ROOM).toString().contains("Post-mortem: "));
         RehearsalBot.QUESTIONS.forEach(question -> slack.person(SLACK_USER).mentions(SLACK_ROOM, question));
         Await.until("the warning", () -> slack.sent(SLACK_ROOM).toString().contains("do not reboot 10.0.1.1"));
         Await.until(
