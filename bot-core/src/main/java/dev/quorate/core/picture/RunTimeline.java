@@ -1,5 +1,6 @@
 package dev.quorate.core.picture;
 
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;
@@ -44,9 +45,15 @@ record RunTimeline(RunProgress progress, List<TimelinePoint> moments, List<Strin
         return progress.plan();
     }
 
-    /// Returns a row, or its host, as people read it.
+    /// Returns a row, or its host, as people read it. A member that shares its host has a name of its own.
     String label(String row) {
-        return PodNames.of(plan()).shorten(row);
+        return plan().start().seats().stream()
+                .filter(seat -> TimelinePoint.parsePeerAddress(seat.peerUrl().toString())
+                        .equals(row))
+                .filter(seat -> !seat.address().equals(seat.peerUrl().address()))
+                .map(Arithmetic.Seat::where)
+                .findFirst()
+                .orElseGet(() -> PodNames.of(plan()).shorten(row));
     }
 
     List<TimelineColumn> columns() {

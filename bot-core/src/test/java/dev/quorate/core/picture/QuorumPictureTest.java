@@ -10,7 +10,9 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -140,6 +142,16 @@ final class QuorumPictureTest {
     }
 
     @Test
+    void a_member_that_shares_its_host_is_named_as_everywhere_else() {
+        var seat =
+                new Arithmetic.Seat(MemberId.NOBODY, new Url("http", "10.0.1.2", 2380), "10.0.1.2:22379", true, false);
+        var entries = new ArrayList<RunEntry>();
+        add(entries, new RunEvent.Proposed(request(seat), new Place("slack:C1", ""), List.of()));
+
+        assertThat(RunTimeline.of(entries).label("10.0.1.2:2380")).isEqualTo("10.0.1.2:22379");
+    }
+
+    @Test
     void a_long_run_is_drawn_as_wide_and_described_within_what_slack_keeps() {
         var entries = new ArrayList<>(replaced().subList(0, 2));
         for (var step = 1; step <= 30; step++) {
@@ -225,7 +237,7 @@ final class QuorumPictureTest {
         return new Fingerprint(new TreeMap<>(facts));
     }
 
-    private static Request request() {
+    private static Request request(Arithmetic.Seat... seats) {
         var ask = new Ask("replace-member", new ClusterName("prod-eu"), Map.of(), Optional.empty(), "alice");
         var look = new Step(
                 "Look",
@@ -243,7 +255,7 @@ final class QuorumPictureTest {
                 "3.4.23",
                 AT,
                 seen("voter", "down"),
-                new Arithmetic(List.of()),
+                new Arithmetic(List.of(seats)),
                 List.of(),
                 List.of(),
                 Collections.nCopies(8, look));

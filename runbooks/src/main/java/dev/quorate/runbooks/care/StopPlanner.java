@@ -54,7 +54,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private Refusal printCommands(ManualProcedure hands) {
-        if (seen.host(host).isEmpty()) {
+        if (seen.host(host).isEmpty() && seen.sharedHostsOf(host).isEmpty()) {
             return refusals.hostUnknown(host);
         }
         var mayRun = seen.endpoints().stream()

@@ -18,7 +18,12 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     /// Makes the plan for the host at this address, or refuses if the host cannot be worked on.
     public static Planned planOnHost(
             Address address, ClusterState seen, RefusalFactory refusals, Function<EtcdHost, Planned> plan) {
-        return switch (seen.host(address).orElse(null)) {
+        // A member that shares its host goes by a label, under which no host is found.
+        var unreachedHost = seen.sharedHostsOf(address).stream()
+                .flatMap(shared -> seen.host(shared).stream())
+                .filter(HostView.Unreached.class::isInstance)
+                .findFirst();
+        return switch (seen.host(address).or(() -> unreachedHost).orElse(null)) {
             case null ->
                 SharedHostGuard.refuseIfOnSharedHost(address, seen).orElseGet(() -> refusals.hostUnknown(address));
             case HostView.Unreached unreached -> refusals.hostUnreached(unreached);

@@ -34,7 +34,8 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.grow.AddMember;
+import dev.quorate.runbooks.care.StopMember;
+import dev.quorate.runbooks.cure.StartMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -177,9 +178,15 @@ final class SharedHostTest {
     }
 
     @Test
-    void no_member_is_added_at_an_address_with_a_port() {
-        assertThat(printSteps(new AddMember(), "add member node4 at 10.0.1.4:22379", withoutSsh(Scene.of(3))))
-                .contains("10.0.1.4:22379 has a port");
+    void a_member_on_a_shared_host_without_a_login_is_not_called_unconfigured() {
+        var scene = withoutSsh(onOneHost("10.0.1.1", 12_379, 22_379, 32_379).silent(2));
+
+        assertThat(printSteps(new StartMember(), "start member etcd2", scene))
+                .contains("no ssh")
+                .doesNotContain("`endpoints`");
+        assertThat(printSteps(new StopMember(), "stop member etcd2", scene))
+                .contains("UNIT=\n")
+                .doesNotContain("`endpoints`");
     }
 
     @Test
