@@ -24,7 +24,7 @@ public record RunResumer(
         ApprovalPolicy policy,
         PlanExpiry expiry,
         Clock clock) {
-    private static final String AFTER_RESTART_TEXT = "Quorate was restarted. ";
+    private static final String AFTER_RESTART_TEXT = "Quorate was restarted or reloaded. ";
     private static final String WRITE_FAILED_TEXT = "I could not write to the audit record. ";
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
@@ -94,10 +94,12 @@ public record RunResumer(
                 return () -> queue.get().execute(permit, found.run());
             });
         }
+        if (found.state() == RunState.WAITING) {
+            reviewWaitingPlan(found);
+            return Optional.empty();
+        }
         var now = recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT));
-        if (now.state() == RunState.WAITING) {
-            reviewWaitingPlan(now);
-        } else if (queue.isEmpty()) {
+        if (queue.isEmpty()) {
             var why = "The cluster of this run is not in my configuration. Add it again, and run `systemctl reload"
                     + " quorate`.";
             markNeedsPerson(now, HaltCode.CONFIGURATION_CHANGED, why, List.of());
@@ -132,15 +134,18 @@ public record RunResumer(
     }
 
     /// Voids a waiting plan whose rule has changed, because its card may promise what a stricter rule forbids. If the
-    /// rule is the same, reviews the votes, because the configured people may have changed.
+    /// rule is the same, reviews the votes, because the configured people may have changed. Only a plan
+    /// that stays open is said to be still waiting.
     private void reviewWaitingPlan(RunProgress waiting) {
         var risk = waiting.plan().risk();
         if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
             var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
                     + " changed. Ask again for a plan under the current rule.";
             recorder.appendHalt(waiting.run(), new RunEvent.Closed(RunState.VOID, why), HaltCode.CONFIGURATION_CHANGED);
-        } else {
+        } else if (expiry.isExpired(waiting)) {
             votes.revalidateVotes(waiting);
+        } else {
+            votes.revalidateVotes(recorder.append(waiting.run(), recoveredEvent(waiting, AFTER_RESTART_TEXT)));
         }
     }
 

@@ -70,7 +70,7 @@ public final class CardHeadline {
             return "Stopping after " + describeStep(card);
         }
         return card.verified() >= stepCount(card)
-                ? "Running, all " + stepCount(card) + " steps done"
+                ? "Running, " + (stepCount(card) == 1 ? "step" : "all " + stepCount(card) + " steps") + " done"
                 : "Running " + describeStep(card);
     }
 

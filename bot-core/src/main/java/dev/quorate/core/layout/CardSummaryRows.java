@@ -128,7 +128,9 @@ record CardSummaryRows(Card card) {
         }
         return Line.of(
                 switch (card.state()) {
-                    case DONE -> CardSymbols.DONE_ICON + " All " + steps + " steps are done.";
+                    case DONE ->
+                        CardSymbols.DONE_ICON
+                                + (steps == 1 ? " The step is done." : " All " + steps + " steps are done.");
                     case FAILED -> "The plan did not finish.";
                     case EXPIRED -> "The plan was not approved in time. Nothing was changed.";
                     case VOID -> "The plan is no longer valid. Nothing was changed.";

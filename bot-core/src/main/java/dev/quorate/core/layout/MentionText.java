@@ -6,7 +6,7 @@ import dev.quorate.core.notice.Card;
 /// The texts that mention the approvers: one when the card opens, and one reminder.
 public final class MentionText {
     /// Follows a command in a place where the bot does not hear it without a mention.
-    public static final String MENTION_HINT = "To send me a command here, mention me before it.";
+    public static final String MENTION_HINT = "Each command here needs a mention of me.";
 
     private MentionText() {}
 

@@ -7,6 +7,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
@@ -128,6 +129,11 @@ final class UnclearRefusalsTest {
         post.at(Duration.ofSeconds(20), story.place(), new Notice.Refused(refusal, Notice.Audience.ROOM));
         post.run(Duration.ofSeconds(30));
         assertThat(texts()).endsWith(refusal.text(), refusal.text() + "\n" + MentionText.MENTION_HINT);
+
+        var hint = Refusal.hint(RefusalCode.NOT_UNDERSTOOD, "Which plan?", "Say `status`.");
+        post.at(Duration.ofSeconds(50), story.place(), new Notice.Refused(hint, Notice.Audience.ROOM));
+        post.run(Duration.ofSeconds(60));
+        assertThat(texts().getLast()).contains("Which plan?").doesNotContain(MentionText.MENTION_HINT);
     }
 
     @Test

@@ -248,4 +248,13 @@ final class CardViewTest {
                 .allSatisfy(text ->
                         assertThat(text).containsIgnoringCase("withdrawn").doesNotContainIgnoringCase("denied"));
     }
+
+    @Test
+    void a_single_step_is_not_counted_in_the_plural() {
+        var card = Scenes.running(Scenes.ofMany(0), RunState.DONE, Mark.forward(1), 1, "");
+
+        assertThat(CardView.unabridged(card).toPlainText())
+                .contains("The step is done.")
+                .doesNotContain("1 steps");
+    }
 }

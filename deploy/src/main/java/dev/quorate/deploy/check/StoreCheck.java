@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.StoreSettings;
@@ -51,7 +52,8 @@ final class StoreCheck {
 
     private static CheckLine describeRuns(String name, SqlAuditRecord audit) {
         var open = audit.openRuns().size();
-        return CheckLine.ok(name + ": can be opened, " + audit.runs().size() + " runs on record, " + open + " open");
+        return CheckLine.ok(name + ": can be opened, "
+                + Amounts.count(audit.runs().size(), "run") + " on record, " + open + " open");
     }
 
     private static List<CheckLine> checkSqlite(Path file, Path folder) {

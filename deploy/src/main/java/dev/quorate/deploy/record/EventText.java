@@ -76,7 +76,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Advanced(var mark, var how) -> mark + ": " + how;
             case RunEvent.NeedsPerson(var why, var choices) ->
                 "needs a person: " + why + detailSuffix(String.join(" or ", choices));
-            case RunEvent.Heard(var mark, var host, var lines) -> mark + ", " + host + " | " + lines.size() + " lines";
+            case RunEvent.Heard(var mark, var host, var lines) ->
+                mark + ", " + host + " | " + Amounts.count(lines.size(), "line");
             case RunEvent.Spilled(var last, var slice) -> last.mark() + ", " + last.host() + " | " + slice.describe();
             case RunEvent.StopAsked(var person, var account) -> describePerson(person, account) + " asked to stop";
             case RunEvent.Stopped(var left) -> "stopped" + detailSuffix(left);
@@ -108,7 +109,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         var accounts = request.origin().accounts();
         return describePerson(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst()) + " asked for plan "
                 + plan.digest().brief() + nameClusterUnlessInTitle(plan) + ": "
-                + plan.title() + ", " + plan.steps().size() + " steps, "
+                + plan.title() + ", " + Amounts.count(plan.steps().size(), "step") + ", "
                 + plan.risk().word()
                 + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; "
                 + request.describeNeededVotes()

@@ -125,23 +125,13 @@ final class ConfigYamlParser {
             return new ConfigException(name + ": not YAML; check brackets, quotes and indentation");
         }
         var line = Math.max(1, where.getLineNr());
-        var tab = findLineWithTab(text, line);
-        if (tab > 0) {
-            return new ConfigException(name + ":" + tab + ":1: a tab in the indentation; indent with spaces");
+        // The parser stops at the last word before a tab, which may be many lines above it.
+        var tab = PasteDamageCheck.findIndentingTab(text).orElse(null);
+        if (tab != null) {
+            return new ConfigException(name + ":" + tab.line() + ":1: " + tab.what() + "; " + tab.instead());
         }
         return new ConfigException(name + ":" + line + ":" + Math.max(1, where.getColumnNr())
                 + ": invalid YAML; check this line and those above for indentation, a space after each colon,"
                 + " and closing quotes");
-    }
-
-    /// Returns the line with a tab, or zero if there is none. The parser stops at a tab or shortly before it.
-    private static int findLineWithTab(String text, int near) {
-        var lines = text.lines().toList();
-        for (var line = near; line <= Math.min(near + 1, lines.size()); line++) {
-            if (lines.get(line - 1).stripTrailing().matches(" *\t.*")) {
-                return line;
-            }
-        }
-        return 0;
     }
 }

@@ -371,6 +371,10 @@ final class WrongValues {
                 + " closing quotes";
         return Stream.of(
                 wrong("people:\n", "people:\n\talice: {}\n", "11:1: a tab in the indentation; indent with spaces"),
+                wrong(
+                        "people:\n",
+                        "\n# who may approve\n\tpeople:\n",
+                        "12:1: a tab in the indentation; indent with spaces"),
                 wrong("  prod-eu:\n", "  prod-eu\n", "4:14" + advice),
                 wrong("\"console:ops\"]", "\"console:ops]", "11:39" + advice),
                 wrong(

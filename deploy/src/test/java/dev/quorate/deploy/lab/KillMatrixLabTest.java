@@ -97,7 +97,7 @@ final class KillMatrixLabTest {
         assertThat(waiting.err()).last().asString().contains("the bot is back");
         assertThat(waiting.json("run").map(line -> line.path("text").asText()))
                 .as("%s", waiting)
-                .anyMatch(text -> text.contains("Quorate was restarted."))
+                .anyMatch(text -> text.contains("Quorate was restarted or reloaded."))
                 .last()
                 .asString()
                 .startsWith("done: ");

@@ -147,8 +147,12 @@ final class StandbyConsolesTest {
         var bob = cid.says("bob", "approve " + plan(alice));
         ada.awaits(LeaderProcess.REMOVES);
         ada.kill();
-        assertThat(ends(bob, 0)).containsOnlyOnce("Quorate was restarted.").contains("done");
-        assertThat(ends(alice, 0)).containsOnlyOnce("Quorate was restarted.").contains("\"state\":\"done\"");
+        assertThat(ends(bob, 0))
+                .containsOnlyOnce("Quorate was restarted or reloaded.")
+                .contains("done");
+        assertThat(ends(alice, 0))
+                .containsOnlyOnce("Quorate was restarted or reloaded.")
+                .contains("\"state\":\"done\"");
         assertThat(bea.leadership() + cid.leadership()).isEqualTo(1);
         assertThat(votes()).containsExactly("bob");
         assertThat(RunProgress.of(record.entries(record.runs().getFirst())).state())

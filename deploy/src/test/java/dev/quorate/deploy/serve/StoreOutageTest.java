@@ -68,7 +68,7 @@ final class StoreOutageTest {
         bob.awaits("a word about the record", () -> bob.text().contains("is halted, because I cannot write the audit"));
         database.comeBack();
         endsWell(bob);
-        assertThat(bob.text()).contains("Quorate was restarted.");
+        assertThat(bob.text()).contains("Quorate was restarted or reloaded.");
         assertThat(bot.leadership()).isEqualTo(2);
     }
 

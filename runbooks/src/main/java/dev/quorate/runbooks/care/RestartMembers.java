@@ -126,7 +126,7 @@ public final class RestartMembers extends BuiltInRunbook {
         }
         // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
         var voters = restarts.size();
-        var title = "Verify that all " + voters + " members are healthy";
+        var title = VerifySteps.allHealthyTitle(voters);
         steps.add(
                 now.health().alarms().isEmpty()
                         ? now.verifyHealth(voters)

@@ -41,7 +41,7 @@ public final class VerifySteps {
                 waitSeconds);
     }
 
-    private static String allHealthyTitle(int voters) {
+    public static String allHealthyTitle(int voters) {
         return switch (voters) {
             case 1 -> "Verify that the only member is healthy";
             case 2 -> "Verify that both members are healthy";

@@ -23,6 +23,7 @@ final class ChangedRulesTest {
             startsAgain(room, two());
             assertThat(room.awaits(RunState.VOID).text())
                     .contains("changed while this plan waited", "Nothing was changed");
+            assertThat(room.texts()).noneMatch(text -> text.contains("still waiting"));
             assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.cluster.acts()).isEmpty();
             var card = ((Notice.CardShown) room.reply("alice", "replace member 10.0.1.2 because it is dead")).card();

@@ -46,7 +46,7 @@ final class DeliveriesTest {
             room.dies();
             room.returns();
             assertThat(room.awaits(RunState.WAITING).text())
-                    .startsWith("waiting: Quorate was restarted. The plan is still waiting");
+                    .startsWith("waiting: Quorate was restarted or reloaded. The plan is still waiting");
         }
     }
 

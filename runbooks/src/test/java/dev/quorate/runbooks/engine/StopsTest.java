@@ -79,7 +79,7 @@ final class StopsTest {
             room.returns();
             room.awaits(RunState.DONE);
             assertThat(room.texts())
-                    .filteredOn(text -> text.contains("Quorate was restarted."))
+                    .filteredOn(text -> text.contains("Quorate was restarted or reloaded."))
                     .singleElement()
                     .asString()
                     .endsWith("\nI am checking the cluster, and will continue the run if that is safe.");

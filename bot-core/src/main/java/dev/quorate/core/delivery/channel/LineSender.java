@@ -371,10 +371,12 @@ final class LineSender<M> {
     private boolean needsMentionHint(OutboxEntry entry) {
         var notice = withoutTimes(noticeOf(entry));
         var isAnswer = notice instanceof Notice.Answered || notice instanceof Notice.Reported;
-        var isAboutDecision = notice instanceof Notice.Refused
-                || notice instanceof Notice.VoteCast
-                || notice instanceof Notice.AlreadyAsked
-                || (notice instanceof Notice.RunChanged run && run.state() != RunState.DONE);
+        // A hint answers typed words, whose sender has just reached the bot.
+        var isAboutDecision =
+                (notice instanceof Notice.Refused refused && !refused.refusal().isHint())
+                        || notice instanceof Notice.VoteCast
+                        || notice instanceof Notice.AlreadyAsked
+                        || (notice instanceof Notice.RunChanged run && run.state() != RunState.DONE);
         if (!(isAnswer || isAboutDecision) || !notice.text().contains("`")) {
             return false;
         }
