@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Urgency;
@@ -312,6 +313,13 @@ final class ClusterWatch implements FaultEscalator.Explainer {
             return hosts.describeEnd(topic);
         }
         return topic.equals(AlertText.OTHER_TOPIC) ? AlertText.SOURCE + " no longer reports it." : describeState();
+    }
+
+    @Override
+    public boolean needsAttention() {
+        return poll.filter(now -> !Findings.areHealthy(
+                        now.seen(), faultDiagnoser.currentAdvice(now).findings()))
+                .isPresent();
     }
 
     private String describeState() {

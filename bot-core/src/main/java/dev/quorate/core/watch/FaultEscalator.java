@@ -35,6 +35,11 @@ final class FaultEscalator {
 
         /// One sentence on how things stand.
         String describeState(IncidentTopic topic);
+
+        /// Whether something is still wrong, even if it is no reason for a notice.
+        default boolean needsAttention() {
+            return false;
+        }
     }
 
     /// - `news`: the fault keys for which people are about to be called; none for an edit
@@ -272,12 +277,12 @@ final class FaultEscalator {
             // After a start, the bot's network can be judged only once many clusters were polled.
             var wait = topic.equals(IncidentTopic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (round.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
-                notifier.postEnd(posted.get().endedAt(first.at()), explainer.describeState(topic), round::mayHave);
+                notifier.postEnd(posted.get().endedAt(first.at()), explainer, round::mayHave);
             } else if (topic.equals(IncidentTopic.MEMBERS)) {
                 notifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
             }
         } else {
-            notifier.showHeldEnd(posted.get(), () -> explainer.describeState(topic), round::mayHave);
+            notifier.showHeldEnd(posted.get(), explainer, round::mayHave);
             if (round.at().isAfter(posted.get().ended().orElseThrow().plus(RECURRENCE_WINDOW))) {
                 notifier.forget(topic);
             }

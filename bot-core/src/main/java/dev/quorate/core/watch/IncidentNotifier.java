@@ -190,11 +190,12 @@ final class IncidentNotifier {
     }
 
     /// `lasts` is false for the topics that are about to end too.
-    void postEnd(PostedNotice message, String state, Predicate<IncidentTopic> lasts) {
+    void postEnd(PostedNotice message, FaultEscalator.Explainer explainer, Predicate<IncidentTopic> lasts) {
+        var state = explainer.describeState(message.topic());
         log.adoptEarlierMessage(message);
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
-        var report = IncidentText.reportEnded(message, state, isLast(message, lasts), incident.filter(_ -> hasStore));
+        var report = reportEnded(message, explainer, lasts, incident.filter(_ -> hasStore));
         postToTerminals(message, Notice.Incident.Stage.OVER, report, false);
         log.tellEnd(message, () -> report);
         save(message);
@@ -202,10 +203,19 @@ final class IncidentNotifier {
     }
 
     /// Tells the chats of an end that was held back, because the fault kept returning.
-    void showHeldEnd(PostedNotice message, Supplier<String> state, Predicate<IncidentTopic> lasts) {
-        log.tellEnd(
-                message,
-                () -> IncidentText.reportEnded(message, state.get(), isLast(message, lasts), Optional.empty()));
+    void showHeldEnd(PostedNotice message, FaultEscalator.Explainer explainer, Predicate<IncidentTopic> lasts) {
+        log.tellEnd(message, () -> reportEnded(message, explainer, lasts, Optional.empty()));
+    }
+
+    /// "Resolved" is an all-clear, so it never stands before something that is still wrong.
+    private Report reportEnded(
+            PostedNotice message,
+            FaultEscalator.Explainer explainer,
+            Predicate<IncidentTopic> lasts,
+            Optional<Incident> incident) {
+        var verdict = explainer.needsAttention() ? "This problem is over." : "Resolved.";
+        var lead = isLast(message, lasts) ? verdict : "This problem is over, but another is still open.";
+        return IncidentText.reportEnded(message, lead + " " + explainer.describeState(message.topic()), incident);
     }
 
     private boolean isLast(PostedNotice message, Predicate<IncidentTopic> lasts) {

@@ -129,12 +129,11 @@ final class IncidentText {
                 .offering(List.of("diagnose"));
     }
 
-    static Report reportEnded(PostedNotice message, String state, boolean isLast, Optional<Incident> incident) {
+    static Report reportEnded(PostedNotice message, String headline, Optional<Incident> incident) {
         var span =
                 Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
         var rows = new ArrayList<>(List.of(
-                Report.Row.headline(
-                        (isLast ? "Resolved. " : "This problem is over, but another is still open. ") + state),
+                Report.Row.headline(headline),
                 Report.Row.text((message.times() > 1
                                 ? "The problem occurred " + message.times() + " times from "
                                 : "The problem lasted from ")
