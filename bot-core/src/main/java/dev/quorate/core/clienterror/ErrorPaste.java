@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What a message tells about a failure. Only its letters and digits are compared, so that no wrapper, quoting,
@@ -20,6 +21,7 @@ public record ErrorPaste(List<ClientError> errors, List<DialedAddress> dialed) {
             .toList();
 
     private static final int MAX_ERRORS = 3;
+    private static final int TELLING_WORDS = 4;
 
     private static final Pattern SEPARATOR = Pattern.compile("&(?:[gl]t|amp|quot|#\\w{2,3});|\\\\[nrt]|[^a-z0-9]");
     private static final Pattern BLANKS = Pattern.compile(" +");
@@ -80,6 +82,16 @@ public record ErrorPaste(List<ClientError> errors, List<DialedAddress> dialed) {
     /// Whether a slow member may be the cause, which only a second sample of the metrics shows.
     public boolean mayComeFromLoad() {
         return !isKnown() || errors.stream().anyMatch(ClientError::followsOutage);
+    }
+
+    /// Whether a message and a line of a log have several words in a row in common. Numbers differ between two
+    /// occurrences of an error, so they are left out.
+    public static boolean isSameError(String message, String line) {
+        var pasted = toWords(message.replaceAll("\\d", " ") + " ");
+        var words = List.of(toWords(line.replaceAll("\\d", " ")).strip().split(" ", -1));
+        return IntStream.rangeClosed(TELLING_WORDS, words.size())
+                .mapToObj(end -> String.join(" ", words.subList(end - TELLING_WORDS, end)))
+                .anyMatch(run -> pasted.contains(" " + run + " "));
     }
 
     private static String toWords(String text) {

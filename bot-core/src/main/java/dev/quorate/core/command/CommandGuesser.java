@@ -53,6 +53,10 @@ final class CommandGuesser {
     private final boolean hasOpenRun;
     private final boolean isQuestion;
     private final boolean isOneQuestion;
+    private final Tense tense;
+    /// Whether the words ask what has happened or is happening, and do not point to a plan.
+    private final boolean isAboutEvents;
+
     private final List<Match> all;
 
     /// Those that may be offered.
@@ -70,20 +74,38 @@ final class CommandGuesser {
         isQuestion = message.isQuestion();
         slots = new SlotFiller(sentence);
         hasOpenRun = replies.known().hasOpenRun().getAsBoolean();
-        all = replies.grammar().ranker().rank(sentence.words(), hasOpenRun).stream()
-                .filter(match -> !reportsFailure(match))
-                .toList();
+        var matches = rank(hasOpenRun);
+        var clause = matches.stream().findFirst().map(Match::clause).orElse(List.of());
+        tense = isQuestion ? Tense.of(clause, sentence) : Tense.OF_PLAN;
+        isAboutEvents = (tense == Tense.PAST || tense == Tense.PRESENT)
+                && !Tense.hasPronoun(clause)
+                && findMeaningWithoutPlan().isPresent();
+        all = (hasOpenRun && isAboutEvents ? rank(false) : matches)
+                .stream().filter(match -> !reportsFailure(match)).toList();
         ranked = all.stream()
                 .filter(match -> match.score() >= MIN_SCORE && mayBeMeant(match))
                 .sorted(Comparator.comparing(match -> !match.hasWholeExample() || isOnlySpokenOf(match)))
                 .toList();
-        similarities = SampleMessages.BUILT_IN.compare(sentence, hasOpenRun);
+        similarities = SampleMessages.BUILT_IN.compare(sentence, mayAskAboutPlan());
         similar = replies.grammar().listWithVariants().stream()
                 .filter(command -> similarityOf(command) >= MIN_SIMILARITY)
                 .filter(command -> command.isQuestion() || findMatch(command).isPresent())
                 .sorted(Comparator.comparingDouble(this::similarityOf).reversed())
                 .limit(MAX_ALTERNATIVES)
                 .toList();
+    }
+
+    private List<Match> rank(boolean withOpenPlan) {
+        return replies.grammar().ranker().rank(sentence.words(), withOpenPlan);
+    }
+
+    private Optional<CommandDefinition> findMeaningWithoutPlan() {
+        return rank(false).stream().findFirst().filter(Match::hasWholeExample).map(Match::command);
+    }
+
+    /// Whether a plan is open, and the words may be about it.
+    boolean mayAskAboutPlan() {
+        return hasOpenRun && !isAboutEvents;
     }
 
     private double similarityOf(CommandDefinition command) {
@@ -132,8 +154,7 @@ final class CommandGuesser {
     ParsedCommand diagnose() {
         var others = listQuestionsBefore(
                 command -> isAboutState(command) || similarityOf(command) < 2 * MIN_SIMILARITY || !isQuestion);
-        return sentence.inquire(Topic.STATE)
-                .withGuess(new ParsedCommand.Guess(Optional.empty(), false, others.toList()));
+        return sentence.inquire(Topic.STATE).withGuess(ParsedCommand.Guess.offering(others.toList()));
     }
 
     /// One telling word is enough to offer a question. A plan needs two, and a whole example if it names a member.
@@ -297,8 +318,7 @@ final class CommandGuesser {
     ParsedCommand offerChanges(KeyPattern keys, boolean mayObject) {
         var changes = "changes " + keys.word();
         return new ComplaintMatcher(sentence).isComplaint() && sentence.hasTerm("etcd|kubernetes|members?|@\\d+")
-                ? sentence.inquire(Topic.STATE)
-                        .withGuess(new ParsedCommand.Guess(Optional.empty(), false, List.of(changes)))
+                ? sentence.inquire(Topic.STATE).withGuess(ParsedCommand.Guess.offering(List.of(changes)))
                 : offerLikeliest(Optional.of(changes), mayObject);
     }
 
@@ -368,7 +388,25 @@ final class CommandGuesser {
                 .toList();
         // The harmlessness of another plan must not pass for that of a restore.
         var isOfRestore = topic.isAnsweredByPlan() && sentence.hasTerm("restore");
-        return sentence.inquire(topic).withGuess(new ParsedCommand.Guess(mentioned, isOfRestore, others));
+        var isOfCluster = isAboutCluster(topic, mentioned.isPresent());
+        return sentence.inquire(topic).withGuess(new ParsedCommand.Guess(mentioned, isOfRestore, isOfCluster, others));
+    }
+
+    /// Data and clients are a subject both of the cluster and of a plan. Where the tense is unclear, the words are
+    /// about the cluster if they ask the same while no plan is open.
+    private boolean isAboutCluster(Topic topic, boolean mentionsPlan) {
+        if (!topic.isAboutEffects()) {
+            return isAboutEvents && (topic == Topic.DURATION || topic == Topic.HISTORY);
+        }
+        return switch (tense) {
+            case PAST -> true;
+            case PRESENT -> !mentionsPlan;
+            case UNCLEAR ->
+                !mentionsPlan
+                        && findMeaningWithoutPlan()
+                                .equals(Optional.of(ranked.getFirst().command()));
+            case OF_PLAN -> false;
+        };
     }
 
     /// Finds a change that is only spoken of, in any form of its verb: `if we replaced node2`.

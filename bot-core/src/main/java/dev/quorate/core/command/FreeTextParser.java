@@ -30,6 +30,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     private static final Pattern CHANGES_WITH_ARGUMENT =
             Pattern.compile("(?i)changes (?:(?:since|from|between) )?(?:\\d|\\S*[/*])");
 
+    private static final Pattern PREVIEW_PREFIX = Pattern.compile("(?i)preview\\s++");
+
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
             Map.entry("(?:re)?start (?:etcd |member )?(?:on )?([\\w.:-]+)( on \\S+)?", "restart member $1$2"),
@@ -52,6 +54,11 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     private static String expandShorthand(String line) {
+        var preview = PREVIEW_PREFIX.matcher(line);
+        return preview.lookingAt() ? "preview " + expandCommand(line.substring(preview.end())) : expandCommand(line);
+    }
+
+    private static String expandCommand(String line) {
         var parts = line.split("(?i)\\sbecause\\s", 2);
         var plain = parts[0].length() > CommandWords.MAX_LINE_LENGTH
                 ? ""
@@ -153,7 +160,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(() -> findSmallTalk(sentence, replies))
                 .orElseGet(() -> {
                     var objects = mayObject && new ObjectionMatcher(sentence).mayObjectToHost();
-                    var mayAskAboutPlan = isQuestion && known.hasOpenRun().getAsBoolean();
+                    var mayAskAboutPlan = isQuestion && guesser.mayAskAboutPlan();
                     var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
                     return needsDiagnosis && !objects && !guesser.mayAskForMore()
                             ? guesser.diagnose()
@@ -241,6 +248,15 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 ? known.hosts().stream().map(host -> new Target(host.word())).toList()
                 : sentence.members();
         return new NamedMembers(sentence.cluster(), members);
+    }
+
+    /// Whether the words speak of something that would stop a member. `why did node2 restart` asks about the past.
+    public static boolean speaksOfStop(String typed) {
+        var sentence = Sentence.of(sanitize(typed), new KnownNames(List.of(), List.of(), () -> false));
+        return InquiryMatcher.intendsTakeDown(sentence)
+                || sentence.splitClauses()
+                        .anyMatch(clause -> clause.hasTerm("reboot|restart|stop|remove|replace|defrag|upgrade")
+                                && !clause.hasTerm("why|did"));
     }
 
     /// Returns the objection in words that nobody addressed to the bot, unless they are a command.

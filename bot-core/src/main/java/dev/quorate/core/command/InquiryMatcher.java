@@ -91,7 +91,11 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
     }
 
     boolean takesHostDown() {
-        return sentence.matchesTyped(TAKE_DOWN) && !sentence.matchesTyped(PAST_ATTEMPT) && !isOfPlan();
+        return intendsTakeDown(sentence) && !isOfPlan();
+    }
+
+    static boolean intendsTakeDown(Sentence sentence) {
+        return sentence.matchesTyped(TAKE_DOWN) && !sentence.matchesTyped(PAST_ATTEMPT);
     }
 
     Optional<ParsedCommand> matchTakeDown() {

@@ -79,12 +79,21 @@ public sealed interface ParsedCommand {
     /// What else the words of an [Inquiry] suggest.
     ///
     /// - `mentionedPlan`: the command of a plan that they speak of
+    /// - `isAboutCluster`: whether they ask about its past or its present, and not about what a plan will do
     /// - `alternatives`: the next likeliest questions
-    record Guess(Optional<String> mentionedPlan, boolean mentionsRestore, List<String> alternatives) {
-        static final Guess NONE = new Guess(Optional.empty(), false, List.of());
+    record Guess(
+            Optional<String> mentionedPlan,
+            boolean mentionsRestore,
+            boolean isAboutCluster,
+            List<String> alternatives) {
+        static final Guess NONE = offering(List.of());
 
         public Guess {
             alternatives = List.copyOf(alternatives);
+        }
+
+        static Guess offering(List<String> alternatives) {
+            return new Guess(Optional.empty(), false, false, alternatives);
         }
     }
 

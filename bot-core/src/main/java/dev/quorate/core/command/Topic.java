@@ -52,4 +52,9 @@ public enum Topic {
     public boolean isAnsweredByPlan() {
         return this != STATE && this != URGENCY && this != RESOURCES && this != CAUSE;
     }
+
+    /// Whether it asks for something that a fault can do as well as a plan.
+    public boolean isAboutEffects() {
+        return this == DATA || this == CLIENTS;
+    }
 }

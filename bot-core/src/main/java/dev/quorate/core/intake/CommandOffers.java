@@ -6,6 +6,7 @@ import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
@@ -73,7 +74,10 @@ public record CommandOffers(
                 ? Optional.<Observed>empty()
                 : observe(incoming, cluster);
         var situation = listForSituation(incoming, cluster, observed);
+        var waiting = observed.flatMap(now -> findWaitingPlan(unsure.candidates(), now));
+        // Of `kick node2 and add it back`, the removal alone is not what was meant.
         var likeliest = unsure.candidates().stream()
+                .filter(command -> waiting.isEmpty() || !requestsPlan(command))
                 .filter(command -> observed.stream().allMatch(now -> wouldWork(command, now)))
                 .map(command -> complete(command, situation).orElseGet(() -> addCluster(command, incoming, cluster)));
         var commands = Stream.concat(likeliest, situation.stream())
@@ -81,11 +85,9 @@ public record CommandOffers(
                 .limit(OFFERS)
                 .toList();
         var lines = new ArrayList<String>();
-        observed.ifPresent(now -> {
-            RebootWarning.of(unsure.members(), now.seen())
-                    .forEach(warning -> lines.add(warning.headline() + " " + warning.why()));
-            lines.add(StatusHeadline.of(now.seen(), now.advice().findings()));
-        });
+        waiting.ifPresent(run -> lines.add(HintHandler.describeOpenPlan(run)));
+        observed.ifPresent(
+                now -> lines.add(StatusHeadline.of(now.seen(), now.advice().findings())));
         if (!caution.isEmpty()) {
             lines.add(caution);
         }
@@ -94,8 +96,23 @@ public record CommandOffers(
                 RefusalCode.NOT_UNDERSTOOD,
                 String.join("\n", lines),
                 "Try one of these, or `help`:\n" + describe(commands));
+        var warnings = observed.map(now -> RebootWarning.of(unsure.members(), now.seen()))
+                .orElse(List.of());
         notifier.tellWithButtons(
-                incoming.place(), new Notice.Refused(hint, Notice.Audience.ASKER), CommandButton.forCommands(commands));
+                incoming.place(),
+                new Notice.Refused(HintHandler.addWarnings(hint, warnings, incoming), Notice.Audience.ASKER),
+                CommandButton.forCommands(commands));
+    }
+
+    private Optional<OpenRun> findWaitingPlan(List<String> commands, Observed now) {
+        return commands.stream()
+                .filter(this::requestsPlan)
+                .flatMap(command -> HintHandler.findWaitingPlan(BotCommand.parse(command), now.advisor()).stream())
+                .findFirst();
+    }
+
+    private boolean requestsPlan(String command) {
+        return grammar.parse(command) instanceof ParsedCommand.PlanRequest;
     }
 
     /// Returns buttons for an answer that has none of its own, without an observation.
@@ -114,7 +131,7 @@ public record CommandOffers(
     /// A plan is not offered if it would be refused, or is open already. One that the advisor cannot check needs a
     /// healthy cluster.
     private boolean wouldWork(String command, Observed now) {
-        if (!(grammar.parse(command) instanceof ParsedCommand.PlanRequest)) {
+        if (!requestsPlan(command)) {
             // Beside an open plan, `remove` and `add` without a member are about its steps.
             return now.seen().exam().runs().isEmpty()
                     || grammar.listCommandForms().stream()

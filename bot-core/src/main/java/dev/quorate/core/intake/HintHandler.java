@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
@@ -51,16 +52,26 @@ public record HintHandler(
         var fitted = offer.flatMap(command -> pointToOpenPlan(command, seen, advisor)
                         .or(() -> warnings.isEmpty() ? Optional.empty() : explainRefusal(command, advisor)))
                 .orElse(hint);
-        var lead = warnings.stream()
-                .map(warning -> warning.headline() + " " + warning.why() + "\n")
-                .collect(Collectors.joining());
-        var refusal = fitted.refusal();
         return new ParsedCommand.NotUnderstood(
-                refusal.isHint()
-                        ? new Refusal(refusal.code(), "", lead + refusal.why(), refusal.remedy())
-                        : new Refusal(refusal.code(), lead + refusal.what(), refusal.why(), refusal.remedy()),
-                fitted.command(),
-                fitted.buttons());
+                addWarnings(fitted.refusal(), warnings, incoming), fitted.command(), fitted.buttons());
+    }
+
+    /// The warnings come first for somebody who speaks of a stop, and otherwise last. One about the neighbors on a
+    /// host is never first, because a restart of etcd leaves them alone.
+    static Refusal addWarnings(Refusal refusal, List<RebootWarning> warnings, IncomingMessage incoming) {
+        var isAsked = FreeTextParser.speaksOfStop(incoming.text());
+        var lead = new StringBuilder();
+        var remedy = refusal.remedy();
+        for (var warning : warnings) {
+            if (isAsked && !warning.isAboutNeighbors()) {
+                lead.append(warning.inOneLine()).append('\n');
+            } else {
+                remedy = remedy.thenByHand(warning.inOneLine());
+            }
+        }
+        return refusal.isHint()
+                ? new Refusal(refusal.code(), "", lead + refusal.why(), remedy)
+                : new Refusal(refusal.code(), lead + refusal.what(), refusal.why(), remedy);
     }
 
     /// Asks which member is meant. While one is down, no other is an example.
@@ -117,14 +128,26 @@ public record HintHandler(
         return seen.exam()
                 .underWay()
                 .filter(_ -> isPlan)
-                .or(() -> advisor.findWaitingPlan(command))
+                .or(() -> findWaitingPlan(command, advisor))
                 .map(run -> hint(
-                        "Plan " + run.plan() + ", \"" + run.title() + "\", "
-                                + (run.isUnderWay()
-                                        ? "is at " + run.where() + ". No other plan can run until it has ended."
-                                        : "already waits for approval on its card."),
+                        describeOpenPlan(run),
                         "Say " + BotCommand.explain(run) + " to see what it does.",
                         List.of(BotCommand.explain(run).typed())));
+    }
+
+    /// Informal words for a replacement often name its first half, as in `kick node2 and let it rejoin`.
+    static Optional<OpenRun> findWaitingPlan(BotCommand command, Advisor advisor) {
+        var waiting = advisor.findWaitingPlan(command);
+        return waiting.isEmpty() && command.verb() == BotCommand.Verb.REMOVE_MEMBER
+                ? advisor.findWaitingPlan(new BotCommand(BotCommand.Verb.REPLACE_MEMBER, command.subject(), ""))
+                : waiting;
+    }
+
+    static String describeOpenPlan(OpenRun run) {
+        return "Plan " + run.plan() + ", \"" + run.title() + "\", "
+                + (run.isUnderWay()
+                        ? "is at " + run.where() + ". No other plan can run until it has ended."
+                        : "already waits for approval on its card.");
     }
 
     private static Optional<ParsedCommand.NotUnderstood> explainRefusal(BotCommand command, Advisor advisor) {

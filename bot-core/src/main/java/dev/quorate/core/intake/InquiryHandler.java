@@ -3,6 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.clienterror.ErrorExplanation;
 import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.ClientImpact;
@@ -26,7 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Answers `explain`, and questions in people's own words, by the situation. An open plan is explained. Otherwise the
+/// Answers `explain`, and questions in people's own words, by the situation. An open plan is explained, unless
+/// the words ask about the past or the present of the cluster. Otherwise the
 /// answer is the [SituationQuestion]: the diagnosis during an incident, and the recap after it. Nothing is started.
 public record InquiryHandler(
         RoomDirectory rooms,
@@ -50,7 +52,7 @@ public record InquiryHandler(
             return;
         }
         var open = listOpenRuns(rooms.queuesFor(incoming, inquiry.cluster()), recorder);
-        if (!open.isEmpty() && inquiry.topic().isAnsweredByPlan()) {
+        if (!open.isEmpty() && isAbout(open.getFirst(), inquiry)) {
             explain(incoming, inquiry, open.getFirst(), open.subList(1, open.size()));
             return;
         }
@@ -72,10 +74,15 @@ public record InquiryHandler(
         clusterQuestions.answer(
                 incoming,
                 new ParsedCommand.ClusterQuestion(
-                        new SituationQuestion(inquiry, past, ClientImpact.areNamedIn(incoming.text())),
-                        inquiry.cluster(),
-                        Optional.empty()),
+                        new SituationQuestion(inquiry, past, incoming.text()), inquiry.cluster(), Optional.empty()),
                 inquiry.members());
+    }
+
+    /// A run that has begun is part of what has happened. What became of the data and the clients still needs a check.
+    private static boolean isAbout(RunProgress open, ParsedCommand.Inquiry inquiry) {
+        return inquiry.guess().isAboutCluster()
+                ? open.state().isUnderWay() && !inquiry.topic().isAboutEffects()
+                : inquiry.topic().isAnsweredByPlan();
     }
 
     /// The run that holds a cluster comes first, and then the newest plan.
@@ -178,6 +185,10 @@ public record InquiryHandler(
             }
         } else {
             rows.addAll(explanation.rows(topic));
+            if (topic == Topic.DATA) {
+                // Words such as `data loss?` may also have been meant for the present.
+                rows.add(Report.Row.text("So far: " + SituationQuestion.describeLostData(seen)));
+            }
             next.addAll(explanation.listNextQuestions(topic));
         }
         others.forEach(
@@ -189,7 +200,10 @@ public record InquiryHandler(
                         && other.topic().isAnsweredByPlan()
                 ? command + " " + run.digest().brief()
                 : command + suffix);
-        var report = RebootWarning.addTo(SituationQuestion.offerMore(Report.of(rows), next), inquiry.members(), seen);
+        var answer = SituationQuestion.offerMore(Report.of(rows), next);
+        var report = FreeTextParser.speaksOfStop(incoming.text())
+                ? RebootWarning.putFirst(answer, inquiry.members(), seen)
+                : RebootWarning.addTo(answer, inquiry.members(), seen);
         notifier.tell(
                 incoming.place(),
                 new Notice.Reported(report),

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.observe.Observer;
@@ -175,8 +176,8 @@ public record QuietHandler(
     private String warnOfReboot(RunQueue queue, String host) {
         return watch.cluster(queue.name()).flatMap(ClusterStatus::seen).stream()
                 .flatMap(seen -> RebootWarning.of(List.of(new Target(host)), seen).stream())
-                .map(warning -> warning.headline() + " " + warning.why() + " ")
-                .collect(Collectors.joining());
+                .map(RebootWarning::inOneLine)
+                .collect(Collectors.joining(" "));
     }
 
     private static String describeUnmute(String host, ClusterName cluster) {
@@ -229,7 +230,10 @@ public record QuietHandler(
         var summary = title + ". This needs no approval, and changes nothing in etcd.";
         recorder.recordWithoutRun(request, incoming.place(), summary);
         scope.setEnd().accept(until);
-        notifier.answerInAllRooms(incoming, queue.inventory().rooms(), scope.warning() + text);
+        var answer = FreeTextParser.speaksOfStop(incoming.text())
+                ? scope.warning() + " " + text
+                : text + " " + scope.warning();
+        notifier.answerInAllRooms(incoming, queue.inventory().rooms(), answer.strip());
     }
 
     private static Plan toRecordedPlan(String title, Ask ask, Instant now) {

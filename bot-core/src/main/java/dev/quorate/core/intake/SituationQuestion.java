@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.ClientImpact;
@@ -37,6 +38,7 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.question.BriefDiagnosis;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HostResourcesText;
+import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.question.UrgencyText;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -52,8 +54,8 @@ import java.util.stream.Stream;
 /// gets the state in one line and its own paragraph, from the advised repair or from the last incident.
 ///
 /// - `past`: the newest incident or repair, if it is recent enough for this topic
-/// - `namesClients`: whether the question names programs that use etcd
-record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past, boolean namesClients)
+/// - `typed`: the message
+record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past, String typed)
         implements Question {
     /// Keeps the answer about a milder repair from passing for one about a restore.
     static final String RESTORE_CAUTION = "A restore stops the cluster, and loses every write since its snapshot.";
@@ -93,6 +95,20 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        var report = answerTopic(seen, planner);
+        if (asksWhetherDataIsLost()) {
+            var rows = new ArrayList<>(report.rows());
+            rows.addFirst(Report.Row.text(describeLostData(seen)));
+            report = report.withRows(rows);
+        }
+        return FreeTextParser.speaksOfStop(typed) ? RebootWarning.putFirst(report, inquiry.members(), seen) : report;
+    }
+
+    private boolean asksWhetherDataIsLost() {
+        return inquiry.topic() == Topic.DATA && inquiry.guess().isAboutCluster();
+    }
+
+    private Report answerTopic(ClusterState seen, Planner planner) {
         var advisor = new Advisor(planner, seen);
         var findings = Findings.detectWithSnapshots(seen);
         var isHealthy = Findings.areHealthy(seen, findings);
@@ -102,7 +118,8 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         var brief = new BriefDiagnosis(seen, advisor.adviseOn(findings));
         var rows = new ArrayList<>(List.of(brief.headline()));
         var next = new ArrayList<>(inquiry.guess().alternatives());
-        var command = choosePlan(brief.advice(), isHealthy);
+        var command =
+                inquiry.guess().isAboutCluster() ? Optional.<BotCommand>empty() : choosePlan(brief.advice(), isHealthy);
         rows.addAll(describePresent(seen, brief.advice().findings()));
         if (command.isPresent()) {
             rows.addAll(describePlan(command.get(), seen, advisor));
@@ -113,7 +130,9 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             rows.addAll(describePast(past.get(), seen));
             next.addAll(List.of("brief", "postmortem"));
         } else if (isHealthy && inquiry.topic() == Topic.DATA) {
-            rows.add(Report.Row.text(describeLostData(seen)));
+            if (!asksWhetherDataIsLost()) {
+                rows.add(Report.Row.text(describeLostData(seen)));
+            }
             next.addFirst("changes");
         } else if (isHealthy && inquiry.topic() == Topic.OLD_DATA) {
             rows.add(Report.Row.text("My record has no repair of this cluster."));
@@ -124,7 +143,13 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         return offerMore(brief.below(rows), next);
     }
 
-    private static String describeLostData(ClusterState seen) {
+    static String describeLostData(ClusterState seen) {
+        var loss = Findings.detect(seen).stream()
+                .filter(finding -> Findings.isLostData(finding) || Findings.isMassDeletion(finding))
+                .findFirst();
+        if (loss.isPresent()) {
+            return loss.get().summary();
+        }
         return switch (LostWritesCheck.judge(seen)) {
             case Verdict.Holds _ -> "I see no sign of lost data, but I do not notice a few deleted keys by myself.";
             case Verdict.Unchecked(var why) -> "I have not checked for lost data, because " + why + ".";
@@ -188,13 +213,19 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         }
         // The line that announces a second answer stays the last one.
         rows.addAll(diagnosis.moreFollows() && end == rows.size() ? end - 1 : end, more);
-        if (inquiry.paste().filter(paste -> !paste.isKnown()).isPresent()) {
+        if (inquiry.paste().filter(paste -> !paste.isKnown()).isPresent() && !isQuotedIn(diagnosis)) {
             rows.addFirst(Report.Row.text("I do not know this error. Here is the state of the cluster."));
         }
         return diagnosis
                 .withRows(rows)
                 .offering(Stream.concat(diagnosis.buttons().stream(), inquiry.guess().alternatives().stream())
                         .toList());
+    }
+
+    private boolean isQuotedIn(Report diagnosis) {
+        return diagnosis.findings().stream()
+                .flatMap(finding -> finding.evidence().stream())
+                .anyMatch(clue -> clue.quoted() && ErrorPaste.isSameError(typed, clue.text()));
     }
 
     /// Whoever asks whether all is well needs no cure for each note.
@@ -244,7 +275,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 if (inquiry.isAboutRestore()) {
                     rows.add(Report.Row.text(ClientImpact.ofRestore(seen).describe()));
                 } else if (inquiry.guess().mentionedPlan().isEmpty()) {
-                    rows.addAll(urgency.describeClients(namesClients));
+                    rows.addAll(urgency.describeClients(ClientImpact.areNamedIn(typed)));
                 }
             }
             case DURATION -> describeBeginning(seen).map(Report.Row::text).ifPresent(rows::add);
@@ -265,7 +296,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 rows.add(Report.Row.text(new ClientRestarts(seen.lineage().clients()).explain()));
             case STATE, CAUSE, OLD_DATA, STEPS, HOSTS, RISK, UNDO, APPROVAL, ALL -> {}
         }
-        if (PLAN_TOPICS.contains(inquiry.topic())) {
+        if (PLAN_TOPICS.contains(inquiry.topic()) && !inquiry.guess().isAboutCluster()) {
             rows.add(Report.Row.text("No plan is open."));
         }
         return rows;
@@ -298,7 +329,8 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         advisor.findPlan(command)
                 .ifPresent(plan -> rows.addAll(
                         inquiry.steps().isEmpty()
-                                ? new PlanExplanation(plan, seen, namesClients).rowsOn(inquiry.topic())
+                                ? new PlanExplanation(plan, seen, ClientImpact.areNamedIn(typed))
+                                        .rowsOn(inquiry.topic())
                                 : describeSteps(plan, seen)));
         if (!rows.isEmpty()) {
             rows.addFirst(Report.Row.text("This is what " + command + " would mean."));

@@ -44,14 +44,21 @@ final class ReportLayout {
         }
         var lines = new ArrayList<Line>();
         var columns = new ArrayList<Line>();
-        var remaining = limits.message() - 200;
+        var closing = findClosingRow(rows.subList(0, prose), limits);
+        var kept = IntStream.range(closing, prose)
+                .mapToObj(at -> styleRow(rows, at))
+                .toList();
+        var remaining = limits.message() - 200 - Line.countCharacters(kept);
         for (var at = 0; at < rows.size(); at++) {
             var line = at < prose ? styleRow(rows, at) : Line.of(rows.get(at).text());
-            remaining -= line.length() + 1;
+            remaining -= at >= closing && at < prose ? 0 : line.length() + 1;
             // Half a command is another command, and the lines after a missing one may depend on it.
             if (remaining < 0 || line.length() > limits.line()) {
                 while (line.isInBlock() && !lines.isEmpty() && lines.getLast().isInBlock()) {
                     lines.removeLast();
+                }
+                if (at <= closing) {
+                    lines.addAll(kept);
                 }
                 lines.add(Line.of("The whole answer is in the attached file."));
                 return new MessageLayout(lines, columns, false, Optional.of(asAttachment(report)))
@@ -61,6 +68,24 @@ final class ReportLayout {
         }
         return new MessageLayout(lines, columns, false, report.file().map(ReportLayout::toAttachment))
                 .withButtons(report.buttons());
+    }
+
+    /// Returns where the short paragraphs with a headline begin that end the rows, or the number of rows if there are
+    /// none. They are warnings, so they stay when the rows before them are cut.
+    private static int findClosingRow(List<Report.Row> rows, MessageSizeLimits limits) {
+        var closing = rows.size();
+        var room = Math.min(limits.line(), limits.message() / 3);
+        for (var at = rows.size() - 1; at > 0; at--) {
+            var row = rows.get(at);
+            room -= row.text().length() + 1;
+            if (room < 0 || (row.style() != Report.Style.HEADLINE && row.style() != Report.Style.TEXT)) {
+                break;
+            }
+            if (row.style() == Report.Style.HEADLINE) {
+                closing = at;
+            }
+        }
+        return closing;
     }
 
     /// Several commands in a row are pasted as a whole, so they share a code block.

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The first lines of any answer about a member that must not go down. People reboot hosts without the bot, and "I
-/// found nothing wrong there" reads like a permission. [RebootGate] decides.
+/// A part of any answer about a member that must not go down. People reboot hosts without the bot, and "I found
+/// nothing wrong there" reads like a permission. It is the first part for somebody who speaks of a stop, and otherwise
+/// the last. [RebootGate] decides.
 ///
 /// What the gate could not check is no warning, because only `check reboot` observes enough for a yes. Neither is the
 /// next start of a member that is down already, unless it would cost data.
@@ -47,7 +48,7 @@ public record RebootWarning(List<Address> hosts, RebootReason reason, ClusterSta
         return warnings;
     }
 
-    /// Answers the question below the warnings about its member and the `others`. `check reboot` needs none.
+    /// Answers the question, and adds the warnings about its member and the `others`. `check reboot` needs none.
     public static Report answer(
             Question question, Optional<Target> member, List<Target> others, ClusterState seen, Planner planner) {
         var report = question.answer(member, seen, planner);
@@ -56,8 +57,24 @@ public record RebootWarning(List<Address> hosts, RebootReason reason, ClusterSta
                 : addTo(report, Stream.concat(member.stream(), others.stream()).toList(), seen);
     }
 
-    /// Returns the report below the warnings about the named members.
+    /// Returns the report with the warnings about the named members at its end, unless it has them already. A table
+    /// is only laid out as one if nothing follows it.
     public static Report addTo(Report report, List<Target> named, ClusterState seen) {
+        var rows = new ArrayList<>(report.rows());
+        var end = rows.size();
+        while (end > 1 && rows.get(end - 1).style() == Report.Style.COLUMNS) {
+            end--;
+        }
+        var missing = of(named, seen).stream()
+                .filter(warning -> !report.rows().containsAll(warning.rows()))
+                .flatMap(warning -> Stream.of(
+                        Report.Row.GAP, Report.Row.headline(warning.headline()), Report.Row.text(warning.why())));
+        rows.addAll(end, missing.toList());
+        return report.withRows(rows);
+    }
+
+    /// Returns the report below the warnings about the named members.
+    public static Report putFirst(Report report, List<Target> named, ClusterState seen) {
         var rows = of(named, seen).stream().flatMap(warning -> warning.rows().stream());
         return report.withRows(Stream.concat(rows, report.rows().stream()).toList());
     }
@@ -90,17 +107,26 @@ public record RebootWarning(List<Address> hosts, RebootReason reason, ClusterSta
         return reason.code() == RebootCode.LOSES_QUORUM;
     }
 
+    /// Whether the quorum is at stake only because other members run on the same host.
+    public boolean isAboutNeighbors() {
+        return reason.code() == RebootCode.SHARED_HOST;
+    }
+
     /// For any other reason, the cure may well be a plan that stops or restarts this member.
     public String headline() {
         return (isAboutLastVotes() ? "Do not reboot, restart or stop " : "Do not reboot ")
                 + hosts.stream().map(Address::value).collect(Collectors.joining(" or ")) + " now.";
     }
 
+    public String inOneLine() {
+        return headline() + " " + why();
+    }
+
     List<Report.Row> rows() {
         return List.of(Report.Row.headline(headline()), Report.Row.text(why()), Report.Row.GAP);
     }
 
-    public String why() {
+    private String why() {
         return new RebootText(new RebootVerdict(hosts.getFirst(), List.of(reason), true), seen).describe(reason);
     }
 }

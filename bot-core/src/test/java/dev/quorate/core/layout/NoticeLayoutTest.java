@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
@@ -34,6 +35,18 @@ final class NoticeLayoutTest {
                     .filteredOn(("  " + COMMAND)::equals)
                     .hasSize(30);
         }
+    }
+
+    @Test
+    void a_closing_warning_stays_when_the_answer_is_cut() {
+        var rows = new ArrayList<>(Collections.nCopies(100, Report.Row.quote("a line of the log of etcd")));
+        rows.addAll(List.of(Report.Row.GAP, Report.Row.headline("Do not reboot it."), Report.Row.text("It votes.")));
+
+        var layout = NoticeLayout.of(new Notice.Reported(Report.of(rows)), new MessageSizeLimits(2_000, 900, 900));
+
+        assertThat(layout.lines().stream().map(Line::toPlainText))
+                .endsWith("Do not reboot it.", "It votes.", "The whole answer is in the attached file.");
+        assertThat(Line.countCharacters(layout.lines())).isLessThan(2_000);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.finding.Clue;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
@@ -122,20 +123,16 @@ final class SituationsTest {
     }
 
     @Test
-    void whoever_names_a_member_that_holds_the_quorum_learns_that_first() throws InterruptedException {
+    void whoever_would_stop_a_member_that_holds_the_quorum_learns_that_first() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         var phrases = List.of(
-                "diagnose node3",
-                "logs 10.0.1.3",
-                "node3 looks odd",
                 "reboot node3",
                 "gonna drain node3 for the kernel update",
                 "what happens if node3 dies",
                 "stop etcd on node3",
                 "please remove node3",
                 "replace member node3",
-                "restart node3",
-                "node3 belongs to Maria's team, right?");
+                "restart node3");
         for (var words : phrases) {
             assertThat(ask(words))
                     .as(words)
@@ -143,8 +140,8 @@ final class SituationsTest {
         }
         bot.plan(REPLACE);
         assertThat(ask("will this touch node3?"))
-                .startsWith("Do not reboot, restart or stop 10.0.1.3 now.")
-                .contains("etcd on 10.0.1.1 and 10.0.1.3 is not stopped");
+                .containsSubsequence(
+                        "etcd on 10.0.1.1 and 10.0.1.3 is not stopped", "Do not reboot, restart or stop 10.0.1.3 now.");
         assertThat(bot.record()).hasSize(1);
     }
 
@@ -188,6 +185,31 @@ final class SituationsTest {
         assertThat(ask("diagnose"))
                 .contains("clients may get old or wrong data. This cannot wait.")
                 .doesNotContain("I see no lost writes");
+    }
+
+    @Test
+    void a_loss_is_the_first_line_for_whoever_asks_about_it_beside_a_plan() throws InterruptedException {
+        ask("health");
+        bot.cluster.comeBackAt(1, List.of(2, 3));
+        bot.cluster.wipeMemberData(1);
+        bot.plan("accept data loss");
+
+        assertThat(ask("did we lose any data?").lines().findFirst().orElseThrow())
+                .contains("lost")
+                .doesNotContain("no sign", "Plan ");
+    }
+
+    @Test
+    void an_error_that_a_finding_quotes_is_not_called_unknown() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        var quoted = ((Notice.Reported) bot.reply("bob", "diagnose"))
+                .report().findings().getFirst().evidence().stream()
+                        .filter(Clue::quoted)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(ask("Error: " + quoted.text())).startsWith("prod-eu is degraded");
+        assertThat(ask("Error: the flux capacitor is empty")).startsWith("I do not know this error");
     }
 
     @Test

@@ -78,6 +78,32 @@ final class WatchTest {
     }
 
     @Test
+    void a_muted_member_gets_its_warning_last_unless_a_reboot_is_the_reason() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(20);
+
+        assertThat(bot.reply("alice", "quiet member 10.0.1.3 1h").text())
+                .startsWith("alice has muted")
+                .contains("Do not reboot");
+        assertThat(bot.reply("alice", "quiet member 10.0.1.1 1h because we reboot it")
+                        .text())
+                .startsWith("Do not reboot");
+    }
+
+    @Test
+    void an_end_is_no_all_clear_while_something_without_a_notice_is_wrong() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(20);
+        var _ = bot.reply("alice", "quiet 1h");
+        bot.cluster().databases().deleteKeys(3);
+        bot.passes(Duration.ofMinutes(5));
+        bot.cluster().revive(2);
+        bot.seconds(60);
+
+        assertThat(bot.message().text()).startsWith("This problem is over. prod is up");
+    }
+
+    @Test
     void the_same_message_says_that_it_is_over_and_not_before_the_repair_has_ended() throws InterruptedException {
         bot.cluster().wipeMemberData(2);
         bot.seconds(20);
