@@ -163,7 +163,7 @@ final class LogCorpusTest {
             "StartLog.LISTENING_LINE");
 
     private static final Pattern SOURCE = Pattern.compile(
-            "(etcd|bbolt|Go) v\\d+\\.\\d+\\.\\d+ [\\w/]+\\.go|systemd|the kernel|kubelet|Docker|Podman");
+            "(etcd|bbolt|grpc-go|Go) v\\d+\\.\\d+\\.\\d+ [\\w/]+\\.go|systemd|the kernel|kubelet|Docker|Podman");
 
     static Stream<String> expectations() {
         return EXPECTED.lines();

@@ -48,13 +48,14 @@ public final class RecentWarnings {
     /// Any slowness brings these about, so they tell less than a line that names what was slow.
     private static final LogPattern SLOWNESS_LINE = LogPattern.of("took too long", "failed to send out heartbeat")
             .orFrom("etcd v3.4.23 etcdserver/raft.go", "server is likely overloaded")
-            .orFrom("etcd v3.5.16 server/etcdserver/v3_server.go", "read index", "check current member.s leadership");
+            .orFrom("etcd v3.5.16 server/etcdserver/v3_server.go", "timed out waiting for read index")
+            .orFrom("etcd v3.5.16 server/etcdserver/server.go", "check current member's leadership");
 
     /// A client that goes away, or one retry, is no news by itself.
     private static final LogPattern MINOR_LINE = LogPattern.from(
                     "etcd v3.5.16 server/etcdserver/api/v3rpc/watch.go",
-                    "^failed to (send|receive) .* gRPC stream",
-                    "^grpc: Server.processUnaryRPC failed to write status")
+                    "^failed to (send|receive) .* gRPC stream")
+            .orFrom("grpc-go v1.83.2 server.go", "grpc: Server.processUnaryRPC failed to write status")
             .orFrom(
                     "etcd v3.5.16 server/etcdserver/v3_server.go",
                     "^waiting for ReadIndex",
