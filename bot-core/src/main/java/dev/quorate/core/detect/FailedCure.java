@@ -13,6 +13,7 @@ import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /// another step. The old cure stays at the end, because it may have been followed only in part.
 ///
 /// - A command was followed if its plan has been done since.
-/// - Work by hand was followed if one of etcd's files has changed since, or if etcd was restarted as advised.
+/// - Work by hand was followed if a file that it names has changed since, or if etcd was restarted as advised.
 ///
 /// `titles` gives the title of a command's plan.
 public record FailedCure(ClusterState seen, Function<BotCommand, String> titles) {
@@ -79,9 +80,11 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
 
     /// Where etcd must be started for a change to work, the change alone is only half of the cure.
     private static Optional<Clue> findChangedFile(ObservedMember member, Finding finding, Instant since) {
+        var advised = FindingText.firstCure(finding);
         var needsStart = member.process().isEmpty() || !finding.commands().isEmpty();
         return member.inspection().stream()
                 .flatMap(exam -> exam.timeline().files().entrySet().stream())
+                .filter(file -> advised.contains(file.getKey()))
                 .map(file -> Map.entry(file.getKey(), file.getValue().changed()))
                 .max(Map.Entry.comparingByValue())
                 .filter(file -> file.getValue().isAfter(since))
@@ -128,8 +131,8 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
         cures.set(
                 0,
                 cures.getFirst()
-                        .withPrefix("My advice of " + Utc.clock(advice.at()) + " has not helped. " + attempt.text()
-                                + " That was at " + Utc.clock(attempt.at()) + ", and I still see the problem. "));
+                        .withPrefix("My advice of " + Utc.clock(advice.at()) + " has not solved this. " + attempt.text()
+                                + " That was at " + Utc.clock(attempt.at()) + ". "));
         cures.add(new Cure.ByHand("Follow my earlier advice again only if something was missing the first time:"));
         cures.addAll(old);
         return cures;

@@ -21,6 +21,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
@@ -152,12 +153,15 @@ public record DiagnoseQuestion() implements Question {
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains), Optional.empty())));
     }
 
-    /// What etcd has complained about is worth the space unless a known cause keeps a member from serving.
+    /// What etcd has complained about is worth the space, unless an outage or a member that is down has a known cause.
     private static List<Finding> addRecentWarnings(List<Finding> found, ClusterState seen) {
-        var isExplained = found.stream().anyMatch(Findings::affectsHealth)
-                && found.stream().noneMatch(finding -> finding.layer() == Layer.UNKNOWN)
-                && !(seen.health() instanceof ClusterHealth.Clear clear
+        var faults = found.stream().filter(Findings::affectsHealth).toList();
+        var isSerious = faults.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL)
+                || !(seen.health() instanceof ClusterHealth.Clear clear
                         && clear.downVoters().isEmpty());
+        var hasCause = faults.stream().anyMatch(finding -> !Findings.isOnlySymptom(finding));
+        var isExplained =
+                isSerious && hasCause && faults.stream().noneMatch(finding -> finding.layer() == Layer.UNKNOWN);
         return isExplained
                 ? found
                 : Stream.concat(found.stream(), RecentWarnings.detect(seen, found).stream())

@@ -29,7 +29,7 @@ final class FailedCureTest {
         var told = correct(ward, found, Map.of());
 
         assertThat(told.cures().getFirst().words())
-                .startsWith("My advice of 02:06:40 UTC has not helped. " + PEER + " on 10.0.1.3 was changed.");
+                .startsWith("My advice of 02:06:40 UTC has not solved this. " + PEER + " on 10.0.1.3 was changed.");
         assertThat(told.commands()).containsExactly("logs 10.0.1.3");
         assertThat(told.cures()).endsWith(found.cures().getFirst());
     }
@@ -37,6 +37,15 @@ final class FailedCureTest {
     @Test
     void the_change_that_caused_the_fault_is_no_attempt_to_cure_it() {
         var ward = withChangedFile(foreign().process(3, 9, Optional.empty()), ADVISED.minusSeconds(1));
+
+        assertThat(correct(ward, ward.findings().getFirst(), Map.of()))
+                .isEqualTo(ward.findings().getFirst());
+    }
+
+    @Test
+    void a_file_that_the_advice_has_not_named_is_no_attempt() {
+        var ward = withChangedFile(
+                Ward.secured().file(3, Role.PEER_CA, "namesake-ca").process(3, 9, Optional.empty()), LATER);
 
         assertThat(correct(ward, ward.findings().getFirst(), Map.of()))
                 .isEqualTo(ward.findings().getFirst());

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.pod.EmptyStartCause;
+import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -60,7 +61,11 @@ final class PodCausesTest {
     void findsNothingInPodsThatWork(String recording) {
         var answer = new RecordedCluster(recording).diagnose();
 
-        assertThat(answer.findings()).allMatch(Findings::isAboutSnapshots);
+        assertThat(answer.findings())
+                .allMatch(one -> Findings.isAboutSnapshots(one) || one.code().equals(RecentWarnings.CODE));
+        // Before its kill, that cluster had run out of space.
+        assertThat(answer.text().contains("exceeded backend quota")).isEqualTo(recording.equals("killed"));
+        assertThat(RecentWarnings.isAmong(answer.findings())).isEqualTo(recording.equals("killed"));
         assertThat(answer.shell()).isEmpty();
     }
 

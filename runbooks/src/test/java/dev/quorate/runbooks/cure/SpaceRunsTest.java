@@ -288,6 +288,34 @@ class SpaceRunsTest {
     }
 
     @Test
+    void free_space_is_not_advised_again_as_it_was_if_the_database_is_still_full() throws InterruptedException {
+        fillFor("free space");
+        assertThat(bot.answer("alice", "diagnose")).doesNotContain("has not solved");
+        bot.clock.advance(Duration.ofSeconds(30));
+        bot.runs("free space");
+        done();
+        fillFor("free space");
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .containsSubsequence(
+                        "has not solved this. The plan \"free space\" was done.", "earlier advice", "free space");
+        assertThat(bot.answer("bob", "diagnose")).contains("has not solved this");
+    }
+
+    @Test
+    void a_database_that_is_full_again_after_it_was_seen_healthy_gets_the_usual_advice() throws InterruptedException {
+        fillFor("free space");
+        bot.answer("alice", "diagnose");
+        bot.clock.advance(Duration.ofSeconds(30));
+        bot.runs("free space");
+        done();
+        bot.answer("alice", "health");
+        fillFor("free space");
+
+        assertThat(bot.answer("alice", "diagnose")).contains("free space").doesNotContain("has not solved");
+    }
+
+    @Test
     void free_space_works_with_a_member_down_where_defragment_declines() throws InterruptedException {
         fillFor("defragment cluster");
         bot.cluster.kill(3);

@@ -137,7 +137,12 @@ public final class CertificateMismatchDetector implements Detector {
     /// The log is the last resort, for reasons that no file shows.
     private static Optional<Finding> detectPeerRefusal(ObservedMember member) {
         var seen = member.seen();
-        var started = member.process().map(HostExam.EtcdProcess::started).orElse(Instant.MIN);
+        // A restart of either side may have ended the refusals.
+        var started = ObservedMember.all(seen).stream()
+                .flatMap(one -> one.process().stream())
+                .map(HostExam.EtcdProcess::started)
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
         // A member that is turned away for its address only sees its connections closed.
         var isStranger = member.others().stream()
                 .flatMap(other -> other.searchLog(STRANGER_LINE, member.host().value()).stream())
@@ -153,14 +158,14 @@ public final class CertificateMismatchDetector implements Detector {
             return Optional.empty();
         }
         var peer = MemberCertificate.find(member, Role.PEER);
-        var summary = "The other members refuse the certificate of " + member.host()
+        var summary = "Another member refuses the certificate of " + member.host()
                 + peer.map(file -> ", " + file.name()).orElse("") + ".";
         var words = isStranger
                 ? "Have a certificate signed that names the address "
                         + KubernetesAccessDetector.spellOut(member.host().value(), seen)
                         + ", or let DNS resolve that address to a name that it has."
-                : "Their logs give the reason after \"rejected connection\". Compare the certificate with"
-                        + " their --peer-cert-allowed-cn and --peer-crl-file, and with the address that the member"
+                : "Its log gives the reason after \"rejected connection\". Compare the certificate with"
+                        + " its --peer-cert-allowed-cn and --peer-crl-file, and with the address that the member"
                         + " connects from.";
         return Optional.of(REFUSED.on(member.host(), summary)
                 .shownBy(member.others().stream()

@@ -1,6 +1,5 @@
 package dev.quorate.core.detect.certificates;
 
-import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
@@ -110,11 +109,14 @@ public final class ClientPortTrust {
 
     private static Clue compareIssuer(ObservedMember member, Credentials.Pem file) {
         var tls = member.handshake().orElseThrow();
-        CertificateChain ca = file.content().orElseThrow();
+        var ca = file.content().orElseThrow();
         return Clue.read(
                 member.seen().at(),
                 tls.dialed() + " presents a certificate from "
                         + Formats.sanitizeName(tls.shown().issuer()) + ". My file holds "
-                        + Formats.sanitizeName(ca.subject()) + ", valid from " + Utc.day(ca.from()) + ".");
+                        + (ca.subject().equals(tls.shown().issuer())
+                                ? "another CA of that name"
+                                : Formats.sanitizeName(ca.subject()))
+                        + ", valid from " + Utc.day(ca.from()) + ".");
     }
 }

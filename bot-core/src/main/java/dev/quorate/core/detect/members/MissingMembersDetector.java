@@ -77,9 +77,8 @@ public final class MissingMembersDetector implements Detector {
     private static List<Finding> noteRemovedHosts(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
         var removed = outside.stream()
                 .filter(host -> seen.unit(host)
-                                .filter(HostView.UnitFacts::isStartLocked)
-                                .isPresent()
-                        && seen.wal(host).isEmpty())
+                        .filter(HostView.UnitFacts::isStartLocked)
+                        .isPresent())
                 .toList();
         var summary = Amounts.list(removed) + Amounts.plural(removed.size(), " is", " are")
                 + " in my configuration, but no longer in the cluster.";

@@ -43,6 +43,7 @@ public final class RecentWarnings {
     static final int MIN_MINOR_COUNT = 30;
 
     private static final int MAX_KINDS = 5;
+    private static final int MAX_SLOWNESS_KINDS = 2;
     private static final int MAX_CALLERS = 2;
 
     /// Any slowness brings these about, so they tell less than a line that names what was slow.
@@ -53,8 +54,7 @@ public final class RecentWarnings {
 
     /// A client that goes away, or one retry, is no news by itself.
     private static final LogPattern MINOR_LINE = LogPattern.from(
-                    "etcd v3.5.16 server/etcdserver/api/v3rpc/watch.go",
-                    "^failed to (send|receive) .* gRPC stream")
+                    "etcd v3.5.16 server/etcdserver/api/v3rpc/watch.go", "^failed to (send|receive) .* gRPC stream")
             .orFrom("grpc-go v1.83.2 server.go", "grpc: Server.processUnaryRPC failed to write status")
             .orFrom(
                     "etcd v3.5.16 server/etcdserver/v3_server.go",
@@ -154,14 +154,20 @@ public final class RecentWarnings {
         if (kinds.isEmpty() && counted.isEmpty()) {
             return Optional.empty();
         }
-        var evidence = Stream.concat(kinds.stream().map(Kind::toClue), counted.stream())
+        var surplus = kinds.stream()
+                .filter(Kind::isOnlySlowness)
+                .skip(MAX_SLOWNESS_KINDS)
+                .toList();
+        var evidence = Stream.concat(
+                        kinds.stream().filter(kind -> !surplus.contains(kind)).map(Kind::toClue), counted.stream())
+                .limit(MAX_KINDS)
                 .toList();
         var summary = kinds.isEmpty()
                 ? "I have no log of etcd, but these of its counters have risen:"
                 : "etcd has logged warnings in the last hour. Each line has the time of the last one of its kind:";
         return Optional.of(CODE.inCluster(summary)
-                .shownBy(evidence.stream().limit(MAX_KINDS).toList())
-                .meaning(describeMeaning(kinds, evidence.size() - MAX_KINDS, cutShort)));
+                .shownBy(evidence)
+                .meaning(describeMeaning(kinds, kinds.size() + counted.size() - evidence.size(), cutShort)));
     }
 
     public static boolean isAmong(List<Finding> findings) {
