@@ -6,6 +6,7 @@ import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
 import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.loss.SplitClusterDetector;
+import dev.quorate.core.detect.members.MemberListDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
 import dev.quorate.core.finding.Code;
@@ -28,7 +29,7 @@ public final class AdviceOrder {
             QuorumLoss.MAJORITY_UNREACHABLE,
             QuorumLoss.ALL_PEER_URLS_WRONG,
             SplitClusterDetector.SPLIT,
-            UnexplainedFaults.ENDPOINTS_DISAGREE);
+            MemberListDetector.ENDPOINTS_DISAGREE);
 
     private AdviceOrder() {}
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.members.ListDifference;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
@@ -35,7 +36,10 @@ public sealed interface Availability {
 
     record NoQuorum() implements Availability {}
 
-    /// The members disagree about the cluster.
+    /// The members serve as one cluster, but do not list the same members.
+    record ListsDiffer() implements Availability {}
+
+    /// The members have different cluster ids, leaders or data.
     record Split() implements Availability {}
 
     /// The observation says nothing about the cluster, because the fault may be the bot's.
@@ -49,8 +53,20 @@ public sealed interface Availability {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> withQuorum(clear, seen, findings);
             case ClusterHealth.NoQuorum _ -> withoutSeenQuorum(seen, findings);
-            case ClusterHealth.Blind _ -> isHiddenByBotFault(seen, findings) ? new Unseen() : new Split();
+            case ClusterHealth.Blind _ -> withoutAgreement(seen, findings);
         };
+    }
+
+    private static Availability withoutAgreement(ClusterState seen, List<Finding> findings) {
+        if (isHiddenByBotFault(seen, findings)
+                || seen.endpoints().stream().anyMatch(view -> view.isSilent(EndpointView.Silence.DENIED))) {
+            return new Unseen();
+        }
+        return ListDifference.in(seen)
+                .filter(lists -> !lists.hasDifferentData())
+                .map(lists -> withQuorum(lists.health(), seen, findings))
+                .map(state -> state instanceof Serving ? new ListsDiffer() : state)
+                .orElseGet(Split::new);
     }
 
     private static Availability withQuorum(ClusterHealth.Clear clear, ClusterState seen, List<Finding> findings) {

@@ -49,6 +49,7 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
                 case Availability.Serving _
                 when findings.stream().anyMatch(Interruption::isSlowOrMissingData) -> UNRELIABLE;
                 case Availability.Serving(_, var isHealthy) -> isHealthy ? NONE : SOME_MEMBERS;
+                case Availability.ListsDiffer _ -> SOME_MEMBERS;
                 case Availability.RefusingWrites(var health) -> health.isCorrupt() ? POSSIBLE_OUTAGE : NO_SPACE;
                 case Availability.NoQuorum _, Availability.Defragmenting _ -> OUTAGE;
                 case Availability.MajorityClosed _,

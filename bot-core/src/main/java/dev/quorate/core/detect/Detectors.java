@@ -73,6 +73,7 @@ import dev.quorate.core.detect.members.EvenVotersDetector;
 import dev.quorate.core.detect.members.JsonGatewayDetector;
 import dev.quorate.core.detect.members.LearnerDetector;
 import dev.quorate.core.detect.members.LeftoverMemberDetector;
+import dev.quorate.core.detect.members.MemberListDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
@@ -132,6 +133,7 @@ public final class Detectors {
                 new CertificateMismatchDetector(),
                 // Membership
                 new SplitClusterDetector(),
+                new MemberListDetector(),
                 new UnstartedMemberDetector(),
                 new LeftoverMemberDetector(),
                 new PeerUrlDetector(),

@@ -53,7 +53,6 @@ public final class Findings {
                 QuorumLoss.ALL_PEER_URLS_WRONG,
                 UnexplainedFaults.DOWN_CAUSE_UNKNOWN,
                 UnexplainedFaults.NEW_CONNECTIONS_FAIL,
-                UnexplainedFaults.ENDPOINTS_DISAGREE,
                 RecentWarnings.CODE));
         return List.copyOf(codes);
     }

@@ -20,6 +20,7 @@ import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.host.LoggedFaultCheck;
+import dev.quorate.core.detect.members.MemberListDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -54,14 +55,6 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             "A firewall rejects new connections, the member's certificate or key is unusable, or etcd has no file"
                     + " descriptor left.",
             "Remove the obstacle on the member's host. A restart would end the connections that still work.");
-    static final Code ENDPOINTS_DISAGREE = new Code(
-            "endpoints-disagree",
-            Layer.UNKNOWN,
-            Severity.CRITICAL,
-            "The endpoints report different members, or deny access.",
-            "Quorate did not find the cause.",
-            "Check the endpoints in the configuration.");
-
     private static final int MAX_QUOTED_ERRORS = 2;
 
     List<Finding> detect() {
@@ -70,7 +63,9 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             case ClusterHealth.NoQuorum _ ->
                 isExplained(finding -> finding.subject() instanceof Subject.Bot) ? List.of() : detectWithoutQuorum();
             case ClusterHealth.Blind(var reasons) ->
-                isExplained(finding -> finding.layer() == Layer.BOT || finding.layer() == Layer.CLUSTER)
+                isExplained(finding -> finding.layer() == Layer.BOT
+                                || finding.layer() == Layer.CLUSTER
+                                || finding.code().equals(MemberListDetector.ENDPOINTS_DISAGREE))
                         ? List.of()
                         : List.of(disagreementFinding(reasons));
         };
@@ -295,7 +290,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     }
 
     private Finding disagreementFinding(List<String> reasons) {
-        return ENDPOINTS_DISAGREE
+        return MemberListDetector.ENDPOINTS_DISAGREE
                 .inCluster("I cannot determine the state of the cluster. " + String.join(" ", reasons))
                 .curedBy(new Cure.ByHand(
                         "Check that all endpoints in my configuration belong to this cluster, and that my login"

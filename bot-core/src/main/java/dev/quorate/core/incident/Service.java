@@ -17,7 +17,7 @@ public enum Service {
 
     public static Service of(Availability availability) {
         return switch (availability) {
-            case Availability.Serving _ -> SERVING;
+            case Availability.Serving _, Availability.ListsDiffer _ -> SERVING;
             case Availability.RefusingWrites _ -> REFUSING_WRITES;
             case Availability.NoReadyPod _,
                     Availability.MajorityClosed _,

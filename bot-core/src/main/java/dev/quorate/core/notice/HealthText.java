@@ -33,6 +33,7 @@ public final class HealthText {
             case Availability.NoValidCertificate _, Availability.Unreachable _ -> "I cannot connect to any member now.";
             case Availability.Defragmenting _ -> "The cluster is being defragmented now, so reads and writes wait.";
             case Availability.NoQuorum _ -> NO_QUORUM_TEXT;
+            case Availability.ListsDiffer _ -> "Now the cluster serves, but its member lists differ.";
             case Availability.Split _ -> Service.SPLIT.describe();
             case Availability.Unseen _ -> "I cannot determine the health of the cluster now.";
         };

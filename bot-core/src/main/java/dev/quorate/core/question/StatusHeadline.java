@@ -39,6 +39,7 @@ public final class StatusHeadline {
                 name + " is unreachable: I cannot connect to any member, so new clients probably fail too.";
             case Availability.Defragmenting _ -> name + " is being defragmented: reads and writes wait.";
             case Availability.NoQuorum _ -> name + " is without quorum: reads and writes fail.";
+            case Availability.ListsDiffer _ -> name + " is up, but its member lists differ.";
             case Availability.Split _ -> name + " is split: its members disagree about the cluster.";
             case Availability.Unseen _ -> "I cannot see " + name + ". It may be healthy.";
         };

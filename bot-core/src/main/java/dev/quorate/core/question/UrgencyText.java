@@ -49,6 +49,10 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
                     Availability.NoValidCertificate _,
                     Availability.Unreachable _,
                     Availability.NoQuorum _ -> unlessRepairing(URGENT);
+            case Availability.ListsDiffer _ ->
+                "Reads and writes work. "
+                        + unlessRepairing(
+                                "Do not leave it for long, because I refuse most repairs until the lists agree.");
             case Availability.Split _ ->
                 "Clients may get different data from different members, and their writes may be lost. "
                         + unlessRepairing(URGENT);

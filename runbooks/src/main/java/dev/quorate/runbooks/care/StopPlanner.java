@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.StrayHosts;
+import dev.quorate.core.detect.members.ListDifference;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
@@ -108,7 +109,8 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         var mayVote = switch (seen.health()) {
             case ClusterHealth.Clear health -> !health.quorum().holds();
             case ClusterHealth.NoQuorum _ -> !Copies.growing(seen).isEmpty();
-            case ClusterHealth.Blind _ -> SplitBrain.detect(seen).isEmpty();
+            case ClusterHealth.Blind _ ->
+                SplitBrain.detect(seen).isEmpty() && healthBesideOddList().isEmpty();
         };
         return refusals.refuseIf(
                 mayVote && mayRun,
@@ -168,7 +170,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         var needsOverride = switch (seen.health()) {
             case ClusterHealth.Clear health -> findObjection(health).isPresent();
             case ClusterHealth.NoQuorum _ -> false;
-            case ClusterHealth.Blind _ -> seen.isServingAt(host) && !isStray();
+            case ClusterHealth.Blind _ -> seen.isServingAt(host) && health().isEmpty();
         };
         return needsOverride ? Risk.DISASTER : Risk.CHANGING;
     }
@@ -204,6 +206,9 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                     remarks.add("etcd on " + host + " runs apart from the cluster, so the quorum stays as it is: "
                             + members().quorum().tally() + ". What clients wrote to " + host
                             + " is not in the cluster.");
+                } else if (healthBesideOddList().isPresent()) {
+                    remarks.add("Only " + host + " has another member list. The cluster keeps its quorum without it: "
+                            + members().quorum().tally() + ".");
                 } else if (seen.isServingAt(host)) {
                     remarks.add(
                             Remark.Kind.WARNING,
@@ -230,8 +235,23 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                         .map(Stray::health));
     }
 
+    /// Returns the health of the cluster without this host, if the member list differs only here.
+    private Optional<ClusterHealth.Clear> healthBesideOddList() {
+        var rest = seen.with(seen.endpoints().stream()
+                .filter(view -> !seen.nameOf(view).equals(host))
+                .toList());
+        var isOdd = ListDifference.in(seen).flatMap(ListDifference::findOddHost).equals(Optional.of(host));
+        return isOdd
+                        && rest.health() instanceof ClusterHealth.Clear health
+                        && health.quorum().holds()
+                ? Optional.of(health)
+                : Optional.empty();
+    }
+
     private Optional<ClusterHealth.Clear> health() {
-        return seen.health() instanceof ClusterHealth.Clear health ? Optional.of(health) : healthBesideStray();
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? Optional.of(health)
+                : healthBesideStray().or(this::healthBesideOddList);
     }
 
     private Arithmetic members() {

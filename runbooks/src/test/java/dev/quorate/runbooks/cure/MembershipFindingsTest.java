@@ -90,6 +90,11 @@ class MembershipFindingsTest {
                         "no quorum", List.of(entry(1, "node1", Scene.peer(1)), entry(2, "", Scene.peer(2)))));
     }
 
+    private static Scene thirdLacksSecond() {
+        var listed = List.of(entry(1, "node1", Scene.peer(1)), entry(3, "node3", Scene.peer(3)));
+        return three().reading(3, new EndpointView.Current(41, listed, List.of()));
+    }
+
     static Stream<Arguments> cases() {
         var moved = new Url("http", "10.0.1.9", 2380);
         return Stream.of(
@@ -116,6 +121,7 @@ class MembershipFindingsTest {
                         three().member(4, entry(4, "old", new Url("http", "10.0.1.3", 7001)))
                                 .unconfigured(4),
                         "remove member " + Scene.id(4)),
+                Arguments.of("endpoints-disagree", thirdLacksSecond(), "stop member 10.0.1.3"),
                 Arguments.of("learner-not-promoted", three().learner(4), "promote member 10.0.1.4"),
                 Arguments.of(
                         "learner-not-in-sync",
@@ -158,6 +164,18 @@ class MembershipFindingsTest {
                 .findFirst()
                 .orElseThrow();
         return new RunbookCall(runbook, command, scene).planned();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop member 10.0.1.1", "replace member 10.0.1.3", "remove member 10.0.1.3"})
+    void while_the_lists_differ_only_the_stop_of_the_odd_member_is_planned(String command) {
+        assertThat(planned(command, thirdLacksSecond())).isNotInstanceOf(Plan.class);
+    }
+
+    @Test
+    void the_odd_member_is_not_stopped_while_another_is_down() {
+        assertThat(planned("stop member 10.0.1.3", thirdLacksSecond().silent(2)))
+                .isNotInstanceOf(Plan.class);
     }
 
     @Test

@@ -246,6 +246,22 @@ final class OrdinaryLifeTest {
                         PeerUrlDetector.class,
                         SplitClusterDetector.class),
                 when(
+                        "an upgraded member has published its name before the others know it",
+                        ward -> ward.scene
+                                .version(1, "3.5.36")
+                                .version(2, "3.5.36")
+                                .version(3, "3.6.17")
+                                .reading(
+                                        3,
+                                        new EndpointView.Current(
+                                                41,
+                                                Scene.of(2)
+                                                        .with(3, "renamed", false)
+                                                        .clear()
+                                                        .members(),
+                                                List.of())),
+                        MemberListDetector.class),
+                when(
                         "members are read between two writes",
                         ward -> ward.scene.endpoint(
                                 3,
