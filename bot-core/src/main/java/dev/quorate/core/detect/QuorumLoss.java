@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -316,8 +317,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .collect(Collectors.joining(", "));
         var loss = seen.lineage().continuity().openBreak();
         var clues = new ArrayList<Clue>();
-        loss.ifPresent(open ->
-                clues.add(Clue.read(open.found().at(), "The cluster had lost data before it lost its quorum.")));
+        loss.ifPresent(open -> clues.add(Clue.read(
+                open.found().at(),
+                open.sign() == HistoryBreak.Sign.OTHER_CLUSTER_ID
+                        ? "The cluster had a new id before it lost its quorum, so it may have lost data."
+                        : "The cluster had lost data before it lost its quorum.")));
         if (!held.isEmpty()) {
             clues.add(Clue.read(
                     seen.at(), (loss.isEmpty() ? "Data on the hosts, newest first: " : "Data on the hosts: ") + words));

@@ -52,14 +52,17 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                         compareCaFile(Role.CLIENT_CA, "clients"),
                         findDifferingValue(LostAddressCause::hasPeerAddress)
                                 .filter(theirs -> theirs)
-                                .map(_ -> "the host does not have the address of its peer URL"))
+                                .map(_ -> "the host does not have the address of its peer URL"
+                                        + noteUnread(LostAddressCause::hasPeerAddress)))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     private Optional<String> compareCaFile(Role role, String users) {
-        return findDifferingValue(one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all())))
-                .map(_ -> "the CA file for " + users + " has different certificates");
+        Function<ObservedMember, Optional<Set<?>>> fact =
+                one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all()));
+        return findDifferingValue(fact)
+                .map(_ -> "the CA file for " + users + " has different certificates" + noteUnread(fact));
     }
 
     /// Returns a clause for each setting that differs.
@@ -99,7 +102,14 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
 
     private Optional<String> describeDifference(String what, Function<ObservedMember, Optional<String>> fact) {
         return findDifferingValue(fact)
-                .flatMap(theirs -> fact.apply(member).map(own -> what + " is " + own + ", not " + theirs));
+                .flatMap(theirs ->
+                        fact.apply(member).map(own -> what + " is " + own + ", not " + theirs + noteUnread(fact)));
+    }
+
+    private <T> String noteUnread(Function<ObservedMember, Optional<T>> fact) {
+        var unread =
+                models.stream().filter(model -> fact.apply(model).isEmpty()).toList();
+        return unread.isEmpty() ? "" : " (not read on " + ObservedMember.listHosts(unread) + ")";
     }
 
     /// Returns what the models have, if the member is known to have something else.

@@ -106,7 +106,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     private static Finding unaskedFinding(Member member) {
         return DOWN_CAUSE_UNKNOWN
                 .on(member.address(), member.where() + " has no endpoint in my configuration, so I count it as down.")
-                .meaning("The other members are connected to it.")
+                .meaning("Another member is connected to it.")
                 .curedBy(new Cure.ByHand("Correct the cluster's `endpoints`, and run `systemctl reload quorate`."));
     }
 
@@ -218,7 +218,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         member.seen().at(),
                         "Its data is at "
                                 + Copy.of(own, member.seen().lineage()).words() + ", term " + own.term()
-                                + ". The others have revision " + clear.revision() + ", term " + clear.term() + "."));
+                                + ". The cluster has revision " + clear.revision() + ", term " + clear.term() + "."));
     }
 
     /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.

@@ -130,7 +130,8 @@ record SnapshotsQuestion() implements Question {
                     rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
         if (seen.lineage().continuity().openBreak().isPresent()) {
-            return Reports.endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
+            return Reports.endWithCommand(
+                    rows, "The cluster may lack data that it had. To see what brings it back:", "diagnose");
         }
         var withKeys = missing.findBeforeDeletion();
         if (withKeys.isPresent()) {

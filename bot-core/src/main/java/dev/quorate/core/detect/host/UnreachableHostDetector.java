@@ -80,7 +80,7 @@ public final class UnreachableHostDetector implements Detector {
         var ofPeers = findPeerDialErrors(at, seen);
         var extent = ofPeers.isEmpty()
                 ? "The host may be down, or the network between it and me may be broken."
-                : "The other members cannot reach it either.";
+                : "Another member cannot reach it either.";
         var willCatchUp = seen.lineage().continuity().openBreak().isEmpty()
                 && seen.health() instanceof ClusterHealth.Clear
                 && seen.exam().underWay().isEmpty();

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.ParsedLine;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -10,6 +9,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,12 +55,12 @@ public final class WrongVersionCause implements HostCause {
         var installed = host.etcdVersion().map(version -> "etcd " + version).orElse("the installed etcd");
         var written = host.lastStart().find(DATA_VERSION_LINE).map(line -> "etcd " + line.group(1));
         var needed = host.seen().answered().stream()
-                .map(view -> view.status().version())
-                .max(Version::compareTo)
-                .filter(version -> host.etcdVersion()
-                        .filter(own -> own.compareTo(version) >= 0)
+                .max(Comparator.comparing(view -> view.status().version()))
+                .filter(view -> host.etcdVersion()
+                        .filter(own -> own.compareTo(view.status().version()) >= 0)
                         .isEmpty())
-                .map(version -> "etcd " + version + ", which the other members run")
+                .map(view -> "etcd " + view.status().version() + ", which "
+                        + host.seen().nameOf(view) + " runs")
                 .or(() -> written)
                 .orElse("the version of etcd that ran there before");
         var why = "its data is from " + written.map(version -> version + ", ").orElse("") + "a newer version than "

@@ -69,7 +69,9 @@ public final class FarLeaderDetector implements Detector {
                         .filter(near -> near.multipliedBy(MIN_GAIN).compareTo(far) <= 0)
                         .isPresent())
                 .limit(1)
-                .map(better -> CODE.on(leader.host(), "The leader " + leader.host() + " is far from the other members.")
+                .map(better -> CODE.on(
+                                leader.host(),
+                                "The leader " + leader.host() + " is far from a majority of the members.")
                         .shownBy(leader.sampleEvidence("Most round trips from " + leader.host()
                                 + " to a majority take over " + Amounts.duration(far) + "."))
                         .meaning("Every write and every quorum read waits for that way, and twice if it goes through"

@@ -144,16 +144,19 @@ public final class SlowDiskDetector implements Detector {
             return Optional.of(text);
         }
         var others = member.others().stream()
-                .flatMap(other -> recentLatencies(other, metric).stream())
+                .filter(other -> recentLatencies(other, metric).isPresent())
                 .toList();
         var standsOut = recent.isPresent()
                 && metric == Metric.WAL_FSYNC
                 && usual.compareTo(NOTICEABLE_LATENCY) >= 0
                 && !others.isEmpty()
                 && others.stream()
+                        .flatMap(other -> recentLatencies(other, metric).stream())
                         .map(other -> other.mostExceed().multipliedBy(OUTLIER_FACTOR))
                         .allMatch(limit -> limit.compareTo(usual) <= 0);
-        return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
+        return standsOut
+                ? Optional.of(text + " They are many times faster on " + ObservedMember.listHosts(others) + ".")
+                : Optional.empty();
     }
 
     private static Optional<Histogram> recentLatencies(ObservedMember member, Metric metric) {

@@ -93,7 +93,7 @@ public final class SplitClusterDetector implements Detector {
         var meaning = (stray.isForced()
                         ? "It was started with force-new-cluster."
                         : "A snapshot was restored there alone, or it started with an empty data directory.")
-                + " Clients of " + at + " see different data than all other clients.";
+                + " Clients of " + at + " and clients of the other members do not see each other's writes.";
         if (stray.canRejoin() && stray.lacksItsDisk()) {
             return finding.meaning("Its data disk is not mounted, so etcd started a new cluster in the empty directory"
                             + " below the mount point. What clients wrote there will not be in the cluster.")

@@ -253,13 +253,13 @@ public final class ClusterHistory {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             var isAnyServing = seen.answered().stream().anyMatch(EndpointView.Answered::isServing);
             if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty() && !isAnyServing) {
-                addEvent(seen.at(), "The quorum was lost: no member could serve a read.");
+                addEvent(seen.at(), "No member that Quorate reached could serve a read.");
                 lostQuorum = true;
             }
             return;
         }
         if (lostQuorum) {
-            addEvent(seen.at(), "The quorum returned.");
+            addEvent(seen.at(), "Reads worked again.");
             lostQuorum = false;
         }
         var now = clear.member(clear.leader()).map(Member::where);

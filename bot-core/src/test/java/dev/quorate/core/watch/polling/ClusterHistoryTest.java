@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -44,6 +46,20 @@ final class ClusterHistoryTest {
         assertThat(history.past().events())
                 .map(Past.Event::text)
                 .containsExactly("10.0.1.1 and 10.0.1.2 stopped answering.");
+    }
+
+    @Test
+    void a_member_that_is_cut_off_does_not_prove_a_lost_quorum() {
+        history.noteLeaderAndAlarms(Scene.of(3).state());
+        history.noteLeaderAndAlarms(Scene.of(3)
+                .silent(1)
+                .silent(2)
+                .reading(3, new EndpointView.NotCurrent("no leader"))
+                .state());
+
+        assertThat(history.past().events())
+                .map(Past.Event::text)
+                .containsExactly("No member that Quorate reached could serve a read.");
     }
 
     private void observe() {
