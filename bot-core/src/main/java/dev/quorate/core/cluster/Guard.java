@@ -83,7 +83,8 @@ public final class Guard {
         return switch (change) {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
-                checkVisibleQuorum(now)
+                checkLeftoverEntry(guarded, now)
+                        .or(() -> checkVisibleQuorum(now))
                         .or(() -> checkQuorum(guarded, now))
                         .or(() -> checkLeader(guarded, now))
                         .or(() -> checkAlarms(guarded, now))
@@ -102,6 +103,28 @@ public final class Guard {
                 .map(next -> now.ledBy(next.id()))
                 .orElse(now);
         return objection(new Change.Stop(member.id()), moved, member.peerUrls().getFirst());
+    }
+
+    /// etcd gives no peer URL to two members, so such an entry is only in the database
+    /// ([VersionEffect#REMOVED_MEMBERS_RETURN]). 3.6 panics when it misses the entry in its v2 store.
+    private static Optional<Objection> checkLeftoverEntry(Change.Guarded change, ClusterHealth.Clear now) {
+        if (!(change instanceof Change.RemoveMember(var id))
+                || now.versions().stream().noneMatch(new Version(3, 6, 0)::sameMinor)) {
+            return Optional.empty();
+        }
+        var taken = now.healthyVoters().stream()
+                .flatMap(voter -> voter.peerUrls().stream())
+                .toList();
+        return now.member(id)
+                .filter(entry -> !now.healthy(entry) && taken.stream().anyMatch(entry::hasPeerUrl))
+                .map(entry -> new Objection(
+                        Reason.ETCD_REFUSES,
+                        "The entry " + id
+                                + " has the peer URL of a member that runs, so an older etcd has left it in the"
+                                + " database. Its removal can make every member on 3.6 panic, and at every start"
+                                + " afterwards.",
+                        "Do not use `etcdctl member remove` either. To get a new member list, plan an outage, and"
+                                + " restore a fresh snapshot on all hosts with `etcdutl snapshot restore`."));
     }
 
     /// Some member has just read from a quorum. So at least one of the voters that seem to be down still votes.

@@ -43,6 +43,17 @@ class GuardTest {
         return Guard.objection(change, now, NEW).map(no -> no.reason().name()).orElse("ok");
     }
 
+    @ParameterizedTest(name = "{0}, with the peer URL of member {1}: {2}")
+    @CsvSource({"3.6.17,2,ETCD_REFUSES", "3.6.17,4,ok", "3.5.36,2,ok"})
+    void a_leftover_entry_is_not_removed_where_that_would_crash_etcd(String version, int host, String expected) {
+        var four = health(4, 3, version);
+        var members = new ArrayList<>(four.members().subList(0, 3));
+        members.add(new Member(Scene.id(4), "old", List.of(Scene.peer(host)), List.of(Scene.client(host)), false));
+        var now = new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), four.health());
+
+        assertThat(verdict(new Change.RemoveMember(Scene.id(4)), now)).isEqualTo(expected);
+    }
+
     @Test
     void the_last_voter_is_never_removed() {
         assertThat(verdict(new Change.RemoveMember(Scene.id(1)), health(1, 1, "3.4.23")))
