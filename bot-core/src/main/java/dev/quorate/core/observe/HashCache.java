@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.detect.members.ListDifference;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -40,7 +41,11 @@ final class HashCache {
 
     ClusterState addHashesIfCheap(ClusterReader cluster, ClusterState earlier) throws InterruptedException {
         if (!(earlier.health() instanceof ClusterHealth.Clear health)) {
-            return earlier;
+            var lists = ListDifference.in(earlier);
+            return lists.isEmpty()
+                    ? earlier
+                    : earlier.with(
+                            addHashesIfCheap(cluster, lists.get().alike()).hashes());
         }
         var seen = new LaggingVoterReader(cluster.etcd()).rereadLagging(earlier);
         var members = MemberData.of(seen, health);

@@ -15,8 +15,9 @@ import java.util.Optional;
 /// The members serve as one cluster, and their member lists differ. Each member answers with its own stored copy of
 /// the list, so that is no split.
 ///
-/// - `health`: as it would be if all had the likeliest list. It words the state, and no plan may rest on it
-public record ListDifference(ClusterState seen, ClusterHealth.Clear health) {
+/// - `alike`: the observation as if all had the likeliest list. No plan may rest on it
+/// - `health`: derived from `alike`
+public record ListDifference(ClusterState seen, ClusterState alike, ClusterHealth.Clear health) {
     public static Optional<ListDifference> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Blind)
                 || SplitBrain.detect(seen).isPresent()) {
@@ -30,7 +31,7 @@ public record ListDifference(ClusterState seen, ClusterHealth.Clear health) {
                         .map(view -> replaceList(view, list))
                         .toList()))
                 .flatMap(alike -> alike.health() instanceof ClusterHealth.Clear health
-                        ? Optional.of(new ListDifference(seen, health))
+                        ? Optional.of(new ListDifference(seen, alike, health))
                         : Optional.empty());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
@@ -15,6 +16,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.question.UrgencyText;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +140,17 @@ final class MemberListDetectorTest {
 
         assertThat(Availability.of(scene.state())).isInstanceOf(Availability.Split.class);
         assertThat(commands(scene)).containsExactly("stop member 10.0.1.3", "diagnose");
+    }
+
+    @Test
+    void so_does_another_hash_at_the_same_revision() {
+        var same = new DataHash.Hashed(41, 0, 7);
+        var seen = upgraded()
+                .state()
+                .with(Map.<MemberId, DataHash>of(
+                        Scene.id(1), same, Scene.id(2), same, Scene.id(3), new DataHash.Hashed(41, 0, 8)));
+
+        assertThat(Availability.of(seen)).isInstanceOf(Availability.Split.class);
     }
 
     @Test
