@@ -10,8 +10,11 @@ import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +70,18 @@ final class ComparedClaimsTest {
 
         assertThat(SetupDifferences.of(member).compareHosts())
                 .containsExactly("the host does not have the address of its peer URL (not read on 10.0.1.3)");
+    }
+
+    @Test
+    void a_host_is_compared_with_the_member_that_runs_there_and_not_with_a_leftover_entry() {
+        var leftover = new Member(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(Scene.client(2)), false);
+        var seen =
+                Scene.of(3).member(4, leftover).unconfigured(4).withoutHost(4).state();
+
+        assertThat(ObservedHost.at(Scene.address(2), seen)
+                        .flatMap(ObservedHost::member)
+                        .map(Member::id))
+                .contains(Scene.id(2));
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.plan.Mask;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,12 +148,13 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return health instanceof ClusterHealth.Clear clear ? Optional.of(clear) : Optional.empty();
     }
 
-    /// The member at this address. Known only with a quorum.
+    /// The member at this address, and of several entries the one that answers. Known only with a quorum.
     public Optional<Member> member() {
         return quorum().stream()
                 .flatMap(clear -> clear.members().stream())
                 .filter(member -> member.isCalled(address()))
-                .findFirst();
+                .min(Comparator.comparing(
+                        member -> seen.answeringAs(member.id()).isEmpty()));
     }
 
     /// The voter or learner that was added at this address and has never started, also without a quorum.
