@@ -85,6 +85,17 @@ final class ComparedClaimsTest {
     }
 
     @Test
+    void a_leftover_entry_without_client_urls_does_not_make_its_host_down() {
+        var leftover = new Member(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(), false);
+        var seen =
+                Scene.of(3).member(4, leftover).unconfigured(4).withoutHost(4).state();
+
+        assertThat(text(seen))
+                .contains("another member runs there now", "etcd-io/etcd#20995")
+                .doesNotContain("is down, and I do not know why");
+    }
+
+    @Test
     void a_member_that_runs_alone_is_not_said_to_have_different_data() {
         var alone = new EndpointView.Current(
                 41, List.of(Scene.of(3).clear().members().get(1)), List.of());

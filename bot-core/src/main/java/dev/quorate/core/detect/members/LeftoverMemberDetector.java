@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -52,19 +53,24 @@ public final class LeftoverMemberDetector implements Detector {
                 .toList();
     }
 
-    /// Several members may share a host, so only the same client URL shows that one has taken the other's place.
+    /// Several members may share a host, so only the same URL shows that one has taken the other's place.
     private static Optional<Finding> detectReplacedMember(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var ownUrls = member.clientUrls().stream()
                 .filter(url -> url.host().equals(member.where()))
                 .toList();
         var remove = new Cure.Command("Remove the old entry. The host is not touched:", BotCommand.remove(member.id()));
         return clear.members().stream()
-                .filter(other -> clear.healthy(other) && !Collections.disjoint(other.clientUrls(), ownUrls))
+                .filter(other -> clear.healthy(other)
+                        && (!Collections.disjoint(other.clientUrls(), ownUrls) || sharesPeerUrl(other, member)))
                 .findFirst()
                 .map(other -> member.where() + " answers as member " + other.id() + ", not as " + member.id() + ".")
                 .map(evidence -> toFinding(member, clear, "another member runs there now")
                         .shownBy(Clue.read(seen.at(), evidence))
                         .curedBy(remove));
+    }
+
+    private static boolean sharesPeerUrl(Member one, Member other) {
+        return !one.id().equals(other.id()) && !Collections.disjoint(one.peerUrls(), other.peerUrls());
     }
 
     private static Optional<Finding> detectCleanedHost(Member member, ClusterHealth.Clear clear, ClusterState seen) {
@@ -106,8 +112,12 @@ public final class LeftoverMemberDetector implements Detector {
 
     private static Finding toFinding(Member member, ClusterHealth.Clear clear, String why) {
         var summary = member.where() + " is still in the member list, but " + why + ".";
+        var isOnlyInDatabase = clear.members().stream().anyMatch(other -> sharesPeerUrl(other, member));
         return LEFTOVER.on(new Address(member.where()), summary)
-                .meaning("The entry counts toward the quorum, but cannot vote. So only "
-                        + clear.quorum().tally() + ".");
+                .meaning(
+                        isOnlyInDatabase
+                                ? MemberListDetector.describeBug(VersionEffect.REMOVED_MEMBERS_RETURN)
+                                : "The entry counts toward the quorum, but cannot vote. So only "
+                                        + clear.quorum().tally() + ".");
     }
 }

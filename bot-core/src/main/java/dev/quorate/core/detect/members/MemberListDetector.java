@@ -90,7 +90,7 @@ public final class MemberListDetector implements Detector {
         return String.join(" ", sentences);
     }
 
-    private static String describeBug(VersionEffect bug) {
+    static String describeBug(VersionEffect bug) {
         return "etcd " + bug.versions() + " " + bug.effect() + " (" + bug.source() + ").";
     }
 
