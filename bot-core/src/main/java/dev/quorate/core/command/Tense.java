@@ -16,12 +16,12 @@ enum Tense {
     OF_PLAN;
 
     private static final Pattern PLAN_WORDS = Sentence.wholeWords(
-            "will|wont|would|shall|gonna|going to|expected|afterwards|first|(?:be|gets?|go|goes) (?:lost|missing)"
+            "will|wont|would|shall|gonna|going to|expected|afterwards|first$|(?:be|gets?|go|goes) (?:lost|missing)"
                     + "|plans?|steps?|approv\\w+|propos\\w+|sign(?:ed)? off|vot(?:e|es|ed)");
 
     /// It makes the whole message hypothetical. In `check if we lost data`, the `if` only begins the question.
-    private static final Pattern CONDITION =
-            Sentence.wholeWords("(?<!(?:check|know|see|me|us|tell|verify|confirm|wonder|wondering|sure) )if|once");
+    private static final Pattern CONDITION = Sentence.wholeWords(
+            "(?<!(?:check|know|see|me|us|tell|verify|confirm|wonder|wondering|sure) )if(?! (?:so|yes|not)\\b)|once");
 
     private static final Pattern POLITE_REQUEST = Pattern.compile("^(?:will|would) you ");
 

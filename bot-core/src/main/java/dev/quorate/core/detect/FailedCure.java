@@ -67,21 +67,24 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
                 .map(at -> Clue.read(at, "The plan \"" + command.command() + "\" was done."));
     }
 
+    /// A cure for the whole cluster has been followed only when that shows on every member.
     private Optional<Clue> findWorkByHand(Finding finding, Past.GivenAdvice advice) {
-        return ObservedMember.all(seen).stream()
+        var attempts = ObservedMember.all(seen).stream()
                 .filter(member -> finding.isOn(member.host()) || finding.subject() instanceof Subject.Cluster)
-                .flatMap(member -> {
+                .map(member -> {
                     var since = advice.at().plus(Duration.between(seen.at(), member.hostTime()));
-                    return findChangedFile(member, finding, since).or(() -> findRestart(member, advice, since)).stream()
+                    return findChangedFile(member, finding, since)
+                            .or(() -> findRestart(member, advice, since))
                             .filter(clue -> clue.at().plus(TIME_TO_WORK).isBefore(member.hostTime()));
                 })
-                .findFirst();
+                .toList();
+        return attempts.isEmpty() || attempts.contains(Optional.<Clue>empty()) ? Optional.empty() : attempts.getLast();
     }
 
     /// Where etcd must be started for a change to work, the change alone is only half of the cure.
     private static Optional<Clue> findChangedFile(ObservedMember member, Finding finding, Instant since) {
         var advised = FindingText.firstCure(finding);
-        var needsStart = member.process().isEmpty() || !finding.commands().isEmpty();
+        var needsStart = member.process().isEmpty() || !finding.commands().isEmpty() || !finding.isOn(member.host());
         return member.inspection().stream()
                 .flatMap(exam -> exam.timeline().files().entrySet().stream())
                 .filter(file -> advised.contains(file.getKey()))

@@ -164,7 +164,7 @@ public record DiagnoseQuestion() implements Question {
                 isSerious && hasCause && faults.stream().noneMatch(finding -> finding.layer() == Layer.UNKNOWN);
         return isExplained
                 ? found
-                : Stream.concat(found.stream(), RecentWarnings.detect(seen, found).stream())
+                : Stream.concat(found.stream(), RecentWarnings.detect(seen, faults.isEmpty() ? found : faults).stream())
                         .toList();
     }
 

@@ -48,7 +48,7 @@ public final class PolicyCheck {
             for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
                 var rule = policy.ruleFor(risk);
                 var size = checkGroupSize(configuration, risk.word() + where, rule);
-                var isNewTeam = size.level() == CheckLine.Level.WARN
+                var isNewTeam = configuration.people().all().size() <= rule.approvals()
                         && rule.equals(ApprovalPolicy.defaults().ruleFor(risk));
                 lines.add(
                         isNewTeam

@@ -42,6 +42,8 @@ final class WaitingPlanTest {
         assertFirstLines("I (see no sign of|have not checked for) lost data.*", """
             did we lose any data?
             have we lost anything?
+            did we lose data on the first node?
+            did we lose any data? if so, which keys?
             was any data lost when that disk died?
             has there been any data loss
             is our data safe?

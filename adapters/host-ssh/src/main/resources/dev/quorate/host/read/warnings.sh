@@ -54,11 +54,12 @@ pod_logs() {
     while IFS= read -r file; do in_time 0.5 tac -- "$file" 2>/dev/null; done | sample 3)"
 }
 
+# An engine prints the oldest line first, so it gets few enough lines to reach the newest in time.
 container_log() {
   engine=${container%% *} name=${container#* }
   [ "$name" != "$engine" ] ||
     name=$(in_time 1 "$engine" ps --all --format '{{.ID}} {{.Image}}' 2>/dev/null | awk '$2 ~ /(^|\/)etcd([:@]|$)/ { print $1; exit }')
-  [ -z "$name" ] || say container "$(in_time 2 "$engine" logs --timestamps --since "$since" --tail "$max_lines" "$name" 2>&1 | tac | sample 1)"
+  [ -z "$name" ] || say container "$(in_time 2 "$engine" logs --timestamps --since "$since" --tail 20000 "$name" 2>&1 | tac | sample 1)"
 }
 
 case $unit:$container in

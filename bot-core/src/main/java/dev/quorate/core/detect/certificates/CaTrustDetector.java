@@ -63,16 +63,13 @@ public final class CaTrustDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var table = TrustTable.of(seen);
-        var wrongFiles = table.rows().stream()
-                .flatMap(row -> checkFiles(row, table).stream())
-                .toList();
+        var wrongFiles = checkFiles(table);
         if (!wrongFiles.isEmpty()) {
             return wrongFiles;
         }
-        var rejected = table.rows().stream()
-                .filter(row -> !table.findRejecting(row).isEmpty())
-                .toList();
-        if (!rejected.isEmpty()) {
+        var rejected = table.listRejected();
+        // With a CA that has kept its key, all goes on working. So somebody must be seen to fail.
+        if (rejected.stream().map(Row::member).anyMatch(member -> !member.isServing() || member.takesNoNewClient())) {
             var cures = adviseRestarts(rejected, table);
             return rejected.stream()
                     .map(row -> rejectionFinding(row, table).curedBy(cures))
@@ -96,7 +93,7 @@ public final class CaTrustDetector implements Detector {
                                 "etcd on " + other + " has not read the CA that has signed the new certificate of "
                                         + host + ".")
                         .meaning("It would reject " + host + " after a restart.")
-                        .curedBy(new CaTrustDetector().in(seen).getFirst().cures()));
+                        .curedBy(adviseRestarts(table.listRejected(), table)));
     }
 
     /// Finds a member whose CA file was replaced as a whole. Its files may agree with each other, and etcd does not.
@@ -114,45 +111,62 @@ public final class CaTrustDetector implements Detector {
                                         + " key, restart one member at a time.")));
     }
 
-    /// The members whose own files fit each other are the measure. Without any, no file is known to be the right one.
-    private static Optional<Finding> checkFiles(Row row, TrustTable table) {
+    /// A member that differs from all others is at fault. Otherwise no file is known to be the right one.
+    private static List<Finding> checkFiles(TrustTable table) {
+        var odd = table.rows().stream()
+                .flatMap(row -> detectOddMember(row, table).stream())
+                .toList();
+        return odd.isEmpty()
+                ? table.rows().stream()
+                        .flatMap(row -> detectMissingCa(row, table).stream())
+                        .toList()
+                : odd;
+    }
+
+    /// The members whose own files fit each other are the measure.
+    private static Optional<Finding> detectOddMember(Row row, TrustTable table) {
         var member = row.member();
         var sound = table.othersThan(row).stream()
                 .filter(other -> other.trustsOnDisk(other))
                 .toList();
-        var judges = sound.isEmpty()
-                ? table.rows().stream()
-                        .filter(other -> other.rejectsOnDisk(row))
-                        .toList()
-                : sound;
-        Finding found;
-        if (judges.stream().anyMatch(other -> !other.equals(row))
-                && judges.stream().allMatch(other -> other.rejectsOnDisk(row))
-                && !(sound.isEmpty() && row.trustsOnDisk(row))) {
-            var peer = row.presented().orElseThrow();
-            found = WRONG_CA.on(
-                            member.host(),
-                            peer.describeOn(member) + " is not signed by a CA in the CA file of " + listHosts(judges)
-                                    + ".")
-                    .curedBy(sound.isEmpty() ? adviseBothCas(judges) : peer.adviseReissueFor(member));
-        } else if (!sound.isEmpty() && sound.stream().allMatch(row::rejectsOnDisk)) {
-            var ca = row.caFile().orElseThrow();
-            var theirs = sound.getFirst().caFile().orElseThrow().name() + " of "
-                    + sound.getFirst().member().host();
-            found = WRONG_CA.on(member.host(), ca.describeOn(member) + " is not the CA of " + listHosts(sound) + ".")
-                    .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
-                            + ". Then restart etcd there: it reads its CA file only at startup."));
-        } else {
+        if (sound.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(CertificateMismatchDetector.addPeerImpact(found.shownBy(table.describe()), member));
+        if (sound.stream().allMatch(other -> other.rejectsOnDisk(row))) {
+            var peer = row.presented().orElseThrow();
+            var summary =
+                    peer.describeOn(member) + " is not signed by a CA in the CA file of " + listHosts(sound) + ".";
+            return Optional.of(wrongFileFinding(row, summary, table).curedBy(peer.adviseReissueFor(member)));
+        }
+        if (!sound.stream().allMatch(row::rejectsOnDisk)) {
+            return Optional.empty();
+        }
+        var ca = row.caFile().orElseThrow();
+        var theirs = sound.getFirst().caFile().orElseThrow().name() + " of "
+                + sound.getFirst().member().host();
+        return Optional.of(
+                wrongFileFinding(row, ca.describeOn(member) + " is not the CA of " + listHosts(sound) + ".", table)
+                        .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
+                                + ". Then restart etcd there: it reads its CA file only at startup.")));
     }
 
-    private static Cure adviseBothCas(List<Row> rows) {
-        return new Cure.ByHand("Put the files back that were changed. If the CA is being replaced on purpose, put both"
-                + " the old and the new CA into "
-                + rows.getFirst().caFile().orElseThrow().name() + " on "
-                + listHosts(rows) + " instead. Restart no member until then.");
+    private static Optional<Finding> detectMissingCa(Row row, TrustTable table) {
+        var rejected = table.othersThan(row).stream().filter(row::rejectsOnDisk).toList();
+        if (rejected.isEmpty()) {
+            return Optional.empty();
+        }
+        var file = row.caFile().orElseThrow().name() + " on " + row.member().host();
+        return Optional.of(wrongFileFinding(
+                        row,
+                        file + " lacks the CA that has signed the certificate of " + listHosts(rejected) + ".",
+                        table)
+                .curedBy(new Cure.ByHand("If the CA is being replaced on purpose, put both the old and the new CA into "
+                        + file + ". Otherwise put the files back that were changed. Restart no member until then.")));
+    }
+
+    private static Finding wrongFileFinding(Row row, String summary, TrustTable table) {
+        var found = WRONG_CA.on(row.member().host(), summary).shownBy(table.describe());
+        return CertificateMismatchDetector.addPeerImpact(found, row.member());
     }
 
     private static Finding rejectionFinding(Row row, TrustTable table) {

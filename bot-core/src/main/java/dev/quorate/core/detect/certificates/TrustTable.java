@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Utc;
@@ -14,6 +15,7 @@ import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +29,19 @@ import java.util.stream.Stream;
 ///
 /// - The CA was issued after the process started.
 /// - The client port names the CAs that it accepts, and leaves this one out.
-/// - The file has changed since the start, and the process logs a member with this CA as an `unknown authority`.
+/// - The file has changed since the start, and the process logs a member that is out as an `unknown authority`.
+///
+/// A CA that was signed again with its own key is unread too, and yet accepted. Certificates that are older than the CA
+/// show that.
 record TrustTable(List<Row> rows) {
     /// Of a larger bundle, such as the system's, only the beginning is read.
     private static final int BUNDLE_READ_LIMIT = 6;
 
     /// For the clock of whoever has signed a CA.
     private static final Duration ISSUE_MARGIN = Duration.ofSeconds(5);
+
+    /// Tools such as cfssl date a certificate some minutes back.
+    private static final Duration BACKDATING = Duration.ofMinutes(10);
 
     private static final LogPattern UNKNOWN_CA_LINE =
             LogPattern.of("^rejected connection(?! on client).*signed by unknown authority");
@@ -71,11 +79,18 @@ record TrustTable(List<Row> rows) {
         }
 
         boolean rejectsUntilRestart(Row other) {
-            return !equals(other) && member.isRunning() && trustsOnDisk(other) && unread.containsAll(signersOf(other));
+            return !equals(other)
+                    && member.isRunning()
+                    && trustsOnDisk(other)
+                    && signersOf(other).stream().allMatch(ca -> unread.contains(ca) && !other.isOlderThan(ca));
         }
 
         boolean hasReadNoCa() {
             return !unread.isEmpty() && unread.containsAll(onDisk());
+        }
+
+        private boolean isOlderThan(CertificateChain ca) {
+            return chain().orElseThrow().from().plus(BACKDATING).isBefore(ca.from());
         }
 
         private Optional<CertificateChain> chain() {
@@ -105,6 +120,10 @@ record TrustTable(List<Row> rows) {
         return rows.stream().filter(other -> other.rejectsUntilRestart(row)).toList();
     }
 
+    List<Row> listRejected() {
+        return rows.stream().filter(row -> !findRejecting(row).isEmpty()).toList();
+    }
+
     /// Returns the CAs in one of a member's files that its start time or its client port proves unread.
     static List<CertificateChain> findUnreadCas(ObservedMember member, MemberCertificate file) {
         var started = member.process().map(HostExam.EtcdProcess::started);
@@ -123,32 +142,37 @@ record TrustTable(List<Row> rows) {
                 .toList();
     }
 
+    /// Lines from before the last change of either side's file say nothing about the present ones.
     static List<LogLine> findRejections(Row verifier, Row caller) {
+        var since = Stream.of(findChange(verifier, verifier.caFile()), findChange(caller, caller.presented()))
+                .flatMap(Optional::stream)
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
         return verifier
                 .member()
                 .searchLog(PeerLines.REJECTED_CALLER, caller.member().host().value())
                 .stream()
-                .filter(UNKNOWN_CA_LINE::matches)
+                .filter(line -> UNKNOWN_CA_LINE.matches(line) && line.at().isAfter(since.plusSeconds(1)))
                 .toList();
     }
 
     private static List<CertificateChain> findUnread(Row row, List<Row> all) {
+        var started = row.member().process().map(HostExam.EtcdProcess::started).orElse(Instant.MAX);
+        var hasChanged = findChange(row, row.caFile()).orElse(Instant.MIN).isAfter(started);
         var logged = all.stream()
-                .filter(caller ->
-                        hasCaFileChanged(row) && !findRejections(row, caller).isEmpty())
+                .filter(caller -> hasChanged
+                        && !caller.member().isServing()
+                        && !findRejections(row, caller).isEmpty())
                 .flatMap(caller -> row.signersOf(caller).stream());
         var proven = row.caFile().stream().flatMap(file -> findUnreadCas(row.member(), file).stream());
         return Stream.concat(proven, logged).distinct().toList();
     }
 
-    private static boolean hasCaFileChanged(Row row) {
-        var changed = row.member()
+    private static Optional<Instant> findChange(Row row, Optional<MemberCertificate> file) {
+        return row.member()
                 .inspection()
-                .flatMap(exam -> row.caFile().flatMap(file -> exam.timeline().of(file.name())));
-        var process = row.member().process();
-        return changed.isPresent()
-                && process.isPresent()
-                && changed.get().changed().isAfter(process.get().started());
+                .flatMap(exam -> file.flatMap(read -> exam.timeline().of(read.name())))
+                .map(HostTimes.File::changed);
     }
 
     /// Returns the table as evidence. Members that are alike share a line, and one whose files were not read has none.

@@ -52,9 +52,13 @@ public final class RecentWarnings {
             .orFrom("etcd v3.5.16 server/etcdserver/v3_server.go", "timed out waiting for read index")
             .orFrom("etcd v3.5.16 server/etcdserver/server.go", "check current member's leadership");
 
-    /// A client that goes away, or one retry, is no news by itself.
+    /// A client that goes away, an expired token, one retry or one lost race is no news by itself.
     private static final LogPattern MINOR_LINE = LogPattern.from(
                     "etcd v3.5.16 server/etcdserver/api/v3rpc/watch.go", "^failed to (send|receive) .* gRPC stream")
+            .orFrom("etcd v3.4.23 auth/store.go", "^invalid auth token")
+            .orFrom("etcd v3.4.23 auth/jwt.go", "(?i)^failed to parse (a )?JWT token")
+            .orFrom("etcd v3.4.23 etcdserver/util.go", "^failed to apply request.*(lease not found|has been compacted)")
+            .orFrom("etcd v3.4.23 etcdserver/server.go", "^failed to revoke .*lease not found")
             .orFrom("grpc-go v1.83.2 server.go", "grpc: Server.processUnaryRPC failed to write status")
             .orFrom(
                     "etcd v3.5.16 server/etcdserver/v3_server.go",
@@ -64,13 +68,14 @@ public final class RecentWarnings {
 
     private static final Pattern BELOW_A_SECOND = Pattern.compile("(\\(|timeout for )[\\d.]+(ms|µs)[),]");
     private static final Pattern VARYING_PARTS =
-            Pattern.compile("(?<=request )\".*\"|[0-9a-f]*\\d[0-9a-f.]*(ms|s|µs)?");
+            Pattern.compile("(?<=request )\".*\"|(?<=token: ).*|[0-9a-f]*\\d[0-9a-f.]*(ms|s|µs)?");
 
     /// A sample of one member's log. `at` is by the bot's clock.
     private record Logged(Address host, Instant at, LogLine line, long count) {
         boolean isMinor() {
             return MINOR_LINE.matches(line)
-                    || BELOW_A_SECOND.matcher(line.message()).find();
+                    || (SLOWNESS_LINE.matches(line)
+                            && BELOW_A_SECOND.matcher(line.message()).find());
         }
     }
 
@@ -130,7 +135,7 @@ public final class RecentWarnings {
 
     private RecentWarnings() {}
 
-    /// Returns empty if nothing stands out. A kind of line that one of the `shown` findings quotes is left out.
+    /// Returns empty if nothing stands out. A kind of line that a `shown` finding quotes for its host is left out.
     public static Optional<Finding> detect(ClusterState seen, List<Finding> shown) {
         var routine = new RoutineWarnings(seen);
         var logged = new ArrayList<Logged>();
@@ -138,8 +143,13 @@ public final class RecentWarnings {
         var cutShort = new ArrayList<Address>();
         for (var member : ObservedMember.all(seen)) {
             var log = RoutineWarnings.logOf(member);
-            if (log.isEmpty()) {
+            // A log without a warning may be one that etcd does not write to.
+            if (log.stream()
+                    .flatMap(read -> read.samples().stream())
+                    .noneMatch(sample -> sample.line().source() == LogLine.Source.ETCD)) {
                 counted.addAll(RisenCounters.find(member));
+            }
+            if (log.isEmpty()) {
                 continue;
             }
             if (!log.get().isWhole()) {
@@ -163,7 +173,7 @@ public final class RecentWarnings {
                 .limit(MAX_KINDS)
                 .toList();
         var summary = kinds.isEmpty()
-                ? "I have no log of etcd, but these of its counters have risen:"
+                ? "I have no warnings from etcd's log, but these of its counters have risen:"
                 : "etcd has logged warnings in the last hour. Each line has the time of the last one of its kind:";
         return Optional.of(CODE.inCluster(summary)
                 .shownBy(evidence)
@@ -185,15 +195,10 @@ public final class RecentWarnings {
     /// Orders the kinds by how much they tell. One part of etcd often logs several kinds for one fault, so each part
     /// gets its first line before any gets a second.
     private static List<Kind> rankKinds(List<Logged> logged, List<Finding> shown) {
-        var quoted = shown.stream()
-                .flatMap(finding -> finding.evidence().stream())
-                .filter(Clue::quoted)
-                .map(clue -> toKind(clue.text()))
-                .collect(Collectors.toSet());
         var byKind = logged.stream()
+                .filter(one -> shown.stream().noneMatch(finding -> quotes(finding, one)))
                 .collect(Collectors.groupingBy(
                         one -> toKind(one.line().gist()), LinkedHashMap::new, Collectors.toList()));
-        byKind.keySet().removeAll(quoted);
         var origins = new HashSet<String>();
         var isFirstOfOrigin = byKind.values().stream()
                 .map(Kind::new)
@@ -206,6 +211,13 @@ public final class RecentWarnings {
         return Stream.of(true, false)
                 .flatMap(first -> isFirstOfOrigin.getOrDefault(first, List.of()).stream())
                 .toList();
+    }
+
+    private static boolean quotes(Finding finding, Logged one) {
+        return finding.isOn(one.host())
+                && finding.evidence().stream()
+                        .anyMatch(clue -> clue.quoted()
+                                && toKind(clue.text()).equals(toKind(one.line().gist())));
     }
 
     private static String toKind(String message) {
@@ -228,7 +240,7 @@ public final class RecentWarnings {
             sentences.add("I left out " + Amounts.count(leftOut, "more kind") + ".");
         }
         if (!cutShort.isEmpty()) {
-            sentences.add("I read only the end of the log of " + Amounts.list(cutShort) + ".");
+            sentences.add("I could not read the whole hour of the log on " + Amounts.list(cutShort) + ".");
         }
         sentences.add("Compare these times with those of your problem before you take one of them for its cause.");
         return String.join(" ", sentences);

@@ -4,16 +4,16 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.load.SlowDiskDetector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /// 1. What a host has logged before its member was created is about a former member.
 /// 2. What a member logs from its stop or its launch until it is ready belongs to the restart.
 /// 3. What any member logs within the [#SETTLING] time of a start or a stop belongs to it too.
-/// 4. A line about another member is outdated once that one has started again, or was removed.
+/// 4. A line about another member belongs to its restart or its removal, from the time at which it stopped.
 ///
-/// A fatal line is routine only by the first rule.
+/// A fatal line and a stalled disk may be why somebody has restarted etcd, so only the first rule hides them.
 final class RoutineWarnings {
     /// An election and the new connections take a moment, and the peers are probed every five seconds.
     private static final Duration SETTLING = Duration.ofSeconds(8);
@@ -49,26 +49,34 @@ final class RoutineWarnings {
     /// When any member has stopped, was launched or became ready, by the bot's clock.
     private final List<Instant> turns = new ArrayList<>();
 
-    /// When a member last started or was removed, by its id and the bot's clock.
-    private final Map<String, Instant> renewed = new HashMap<>();
+    private final List<Absence> absences = new ArrayList<>();
+
+    /// The time in which the member with this id was away, by the bot's clock. One that has crashed has logged no stop,
+    /// so its absence begins with its start before that.
+    private record Absence(String id, Instant from, Instant until) {}
 
     RoutineWarnings(ClusterState seen) {
         for (var member : ObservedMember.all(seen)) {
-            var ready = new ArrayList<>(member.startedAt().stream().toList());
+            var id = member.id().map(MemberId::hex);
+            var from = Instant.EPOCH;
             for (var line : logOf(member).map(WarningLog::others).orElse(List.of())) {
                 var at = toBotTime(line.at(), member);
-                REMOVAL_LINE.find(line).ifPresent(removal -> {
-                    turns.add(at);
-                    renew(removal.group(1), at);
-                });
-                if (isTurn(line)) {
+                var removed = REMOVAL_LINE.find(line);
+                removed.ifPresent(found -> absences.add(new Absence(found.group(1), Instant.EPOCH, at)));
+                if (removed.isPresent() || isTurn(line)) {
                     turns.add(at);
                 }
-                if (StartLog.READY_LINE.matches(line)) {
-                    ready.add(line.at());
+                if (StartLog.READY_LINE.matches(line) && id.isPresent()) {
+                    absences.add(new Absence(id.get(), from, at));
+                }
+                if (StartLog.READY_LINE.matches(line) || StartLog.SHUTDOWN_LINE.matches(line)) {
+                    from = at;
                 }
             }
-            member.id().ifPresent(id -> ready.forEach(at -> renew(id.hex(), toBotTime(at, member))));
+            var started = member.startedAt();
+            if (from.equals(Instant.EPOCH) && id.isPresent() && started.isPresent()) {
+                absences.add(new Absence(id.get(), from, toBotTime(started.get(), member)));
+            }
         }
     }
 
@@ -95,8 +103,9 @@ final class RoutineWarnings {
         var own = log.others().stream().filter(RoutineWarnings::isTurn).toList();
         return log.samples().stream()
                 .filter(sample -> sample.line().at().isAfter(since))
-                .filter(sample ->
-                        FatalLine.LOGGED_AS_FATAL.matches(sample.line()) || !isRoutine(sample.line(), own, member))
+                .filter(sample -> FatalLine.LOGGED_AS_FATAL.matches(sample.line())
+                        || SlowDiskDetector.SLOW_SYNC_LINE.matches(sample.line())
+                        || !isRoutine(sample.line(), own, member))
                 .toList();
     }
 
@@ -107,7 +116,7 @@ final class RoutineWarnings {
         return ALWAYS_ROUTINE.matches(line)
                 || isDuringRestart(line, ownTurns)
                 || turns.stream().anyMatch(turn -> at.isAfter(turn.minus(margin)) && at.isBefore(turn.plus(SETTLING)))
-                || isAboutRenewedPeer(line, at, member);
+                || isAboutAbsentPeer(line, at, member);
     }
 
     private static boolean isDuringRestart(LogLine line, List<LogLine> ownTurns) {
@@ -118,16 +127,13 @@ final class RoutineWarnings {
                 && ownTurns.stream().skip(before.size()).anyMatch(StartLog.READY_LINE::matches);
     }
 
-    private boolean isAboutRenewedPeer(LogLine line, Instant at, ObservedMember member) {
-        var own = member.id().map(id -> id.hex()).orElse("");
-        return renewed.entrySet().stream()
-                .anyMatch(peer -> !peer.getKey().equals(own)
-                        && at.isBefore(peer.getValue().plus(SETTLING))
-                        && line.text().contains(peer.getKey()));
-    }
-
-    private void renew(String id, Instant at) {
-        renewed.merge(id, at, (one, other) -> one.isAfter(other) ? one : other);
+    private boolean isAboutAbsentPeer(LogLine line, Instant at, ObservedMember member) {
+        var own = member.id().map(MemberId::hex).orElse("");
+        return absences.stream()
+                .anyMatch(peer -> !peer.id().equals(own)
+                        && at.isAfter(peer.from())
+                        && at.isBefore(peer.until().plus(SETTLING))
+                        && line.text().contains(peer.id()));
     }
 
     private static boolean isTurn(LogLine line) {

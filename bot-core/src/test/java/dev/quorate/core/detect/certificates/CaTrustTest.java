@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
@@ -12,6 +13,7 @@ import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +44,10 @@ final class CaTrustTest {
     void no_plan_restarts_a_member_that_the_others_would_not_take_back() {
         var ward = replaceEverywhere(running(), Role.values());
 
-        assertThat(mattering(ward)).isNotEmpty().flatMap(Finding::commands).isEmpty();
+        assertThat(mattering(ward.allShow("new-ca", false)))
+                .isNotEmpty()
+                .flatMap(Finding::commands)
+                .isEmpty();
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
                 .isPresent();
     }
@@ -74,6 +79,44 @@ final class CaTrustTest {
         });
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
                 .isPresent();
+    }
+
+    @Test
+    void one_ca_file_that_a_playbook_has_missed_is_named_and_blocks_restarts() {
+        var ward = running()
+                .file(1, Role.PEER_CA, "both-cas")
+                .file(2, Role.PEER_CA, "both-cas")
+                .file(1, Role.PEER, "new-ca");
+
+        assertThat(ward.only("certificate-wrong-authority 10.0.1.3").summary())
+                .endsWith("lacks the CA that has signed the certificate of 10.0.1.1.");
+        assertThat(BlockingFindings.findRestartBlocker(Scene.address(1), ward.seen()))
+                .isPresent();
+    }
+
+    @Test
+    void an_unread_ca_is_no_fault_while_nobody_is_seen_to_fail() {
+        assertThat(mattering(replaceEverywhere(running(), Role.PEER, Role.PEER_CA)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_rejection_from_before_the_certificate_was_mended_proves_nothing() {
+        var mended = new HostTimes.File(Scene.AT.minusSeconds(10), 1);
+        var times = new HostTimes(
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(Ward.KUBEADM + "peer_ca.crt", mended, Ward.KUBEADM + "peer.crt", mended));
+        var ward = running()
+                .silent(2, Silence.TIMEOUT)
+                .examined(1, exam -> exam.with(times, List.of()))
+                .logs(
+                        1,
+                        1,
+                        "rejected connection from \"10.0.1.2:4711\" (error \"certificate signed by unknown"
+                                + " authority\")");
+
+        assertThat(ward.found()).noneMatch(found -> found.startsWith("certificate-"));
     }
 
     @Test

@@ -102,6 +102,45 @@ final class RecentWarningsTest {
     }
 
     @Test
+    void a_request_that_has_failed_quickly_is_no_slow_request() {
+        var failed = warning("a.go:1", "failed to apply request", "\"took\":\"1.2ms\",\"error\":\"%s\"");
+        var ward = new Ward()
+                .logs(1, 1, failed.formatted("auth: permission denied"))
+                .logs(1, 9, failed.formatted("lease not found"))
+                .logs(1, 9, warning("auth/store.go:1", "invalid auth token", "\"a\":1"));
+
+        assertThat(evidence(ward.seen())).singleElement().asString().endsWith("permission denied");
+    }
+
+    @Test
+    void a_restart_hides_neither_the_stall_that_led_to_it_nor_what_others_logged_before_it() {
+        var lost = warning(
+                "a.go:1",
+                "lost TCP streaming connection",
+                "\"remote-peer-id\":\"" + Scene.id(2).hex() + "\"");
+        var ward = new Ward()
+                .logs(2, 1, "received signal; shutting down", Duration.ofMinutes(12))
+                .logs(2, 1, STALL, Duration.ofSeconds(715))
+                .logs(2, 1, "ready to serve client requests", Duration.ofMinutes(10))
+                .logs(1, 2, lost, A_WHILE)
+                .logs(1, 7, lost, Duration.ofMinutes(11));
+
+        assertThat(evidence(ward.seen()))
+                .containsExactly(
+                        "2 times on 10.0.1.1: lost TCP streaming connection",
+                        "once on 10.0.1.2: slow fdatasync (11.0s)");
+    }
+
+    @Test
+    void the_counters_stand_in_for_a_log_that_etcd_does_not_write_to() {
+        var ward = new Ward()
+                .has(1, Metric.SLOW_APPLIES, 5000)
+                .examined(1, exam -> exam.with(WarningLog.of(List.of(), true)));
+
+        assertThat(evidence(ward.seen())).singleElement().asString().contains("slow requests: 5,000");
+    }
+
+    @Test
     void a_line_of_more_than_an_hour_ago_is_no_news() {
         assertThat(evidence(new Ward().logs(1, 2, STALL, Duration.ofMinutes(61)).seen()))
                 .isEmpty();
@@ -109,7 +148,10 @@ final class RecentWarningsTest {
 
     @Test
     void what_a_finding_quotes_is_not_shown_twice() {
-        assertThat(diagnose(new Ward().logs(1, 5, STALL)).text()).containsOnlyOnce("slow fdatasync");
+        var ward = new Ward().logs(1, 5, STALL);
+
+        assertThat(diagnose(ward).text()).containsOnlyOnce("slow fdatasync");
+        assertThat(diagnose(ward.logs(3, 1, STALL, A_WHILE)).text()).contains("once on 10.0.1.3: slow fdatasync");
     }
 
     @Test
