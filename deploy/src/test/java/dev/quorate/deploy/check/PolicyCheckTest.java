@@ -47,13 +47,26 @@ final class PolicyCheckTest {
         assertThat(listFailures("", BOTH_ROOMS, "")).isEmpty();
     }
 
+    @Test
+    void a_team_that_is_large_enough_for_a_default_rule_must_meet_it() {
+        assertThat(listFailures("", BOTH_ROOMS, "", "carol: {slack: U0CAROL, groups: [readers]}"))
+                .first()
+                .asString()
+                .contains("policy disaster: a request of alice can never be approved");
+    }
+
     private List<String> listFailures(String loginOfBob, String rooms, String policy) {
+        return listFailures(loginOfBob, rooms, policy, "");
+    }
+
+    private List<String> listFailures(String loginOfBob, String rooms, String policy, String third) {
         var folder = ConfigurationFolder.in(temporary);
         folder.write("""
             store: sqlite:quorate.db
             people:
               alice: {unix: alice, slack: U0ALICE, groups: [etcd-oncall]}
               bob: {%sslack: U0BOB, groups: [etcd-oncall]}
+              %s
             chats:
               slack: {mode: socket, bot-token-file: slack-bot, app-token-file: slack-app}
               console: {socket: chat.sock}
@@ -61,7 +74,7 @@ final class PolicyCheckTest {
               prod: {endpoints: ["http://prod.invalid:2379"], rooms: [%s]}
               lab: {endpoints: ["http://lab.invalid:2379"], rooms: [%s]}
             policy: {%s}
-            """.formatted(loginOfBob, rooms, BOTH_ROOMS, policy));
+            """.formatted(loginOfBob, third, rooms, BOTH_ROOMS, policy));
         return PolicyCheck.run(ConfigurationFile.read(folder.file())).stream()
                 .filter(CheckLine::isFailure)
                 .map(CheckLine::format)

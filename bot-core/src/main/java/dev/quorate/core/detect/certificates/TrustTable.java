@@ -90,7 +90,10 @@ record TrustTable(List<Row> rows) {
         }
 
         private boolean isOlderThan(CertificateChain ca) {
-            return chain().orElseThrow().from().plus(BACKDATING).isBefore(ca.from());
+            var written =
+                    findChange(this, presented).map(at -> at.plus(ISSUE_MARGIN)).orElse(Instant.MAX);
+            return written.isBefore(ca.from())
+                    || chain().orElseThrow().from().plus(BACKDATING).isBefore(ca.from());
         }
 
         private Optional<CertificateChain> chain() {

@@ -12,6 +12,7 @@ import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +99,19 @@ final class CaTrustTest {
     void an_unread_ca_is_no_fault_while_nobody_is_seen_to_fail() {
         assertThat(mattering(replaceEverywhere(running(), Role.PEER, Role.PEER_CA)))
                 .isEmpty();
+    }
+
+    @Test
+    void a_ca_that_is_newer_than_a_certificate_which_it_signs_has_kept_its_key() {
+        var written = new HostTimes.File(Scene.AT.minus(Duration.ofDays(30)), 1);
+        var times = new HostTimes(Optional.empty(), Optional.empty(), Map.of(Ward.KUBEADM + "peer.crt", written));
+        var ward =
+                replaceEverywhere(running(), Role.PEER, Role.PEER_CA).examined(2, exam -> exam.with(times, List.of()));
+
+        assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
+                .isEmpty();
+        assertThat(BlockingFindings.findRestartBlocker(Scene.address(3), ward.seen()))
+                .isPresent();
     }
 
     @Test
