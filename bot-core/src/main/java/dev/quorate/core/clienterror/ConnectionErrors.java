@@ -187,9 +187,10 @@ final class ConnectionErrors {
                             "404 page not found",
                             SPECIFIC,
                             "The server has nothing at this path. etcd answers so under /v3 if its JSON gateway is"
-                                    + " off, and on its peer and metrics ports.",
+                                    + " off, under /v2 if its v2 API is off, and on its peer and metrics ports.",
                             "Check the client's port and path. Since etcd 3.4, the path begins with /v3, and /v3alpha"
-                                    + " is gone.")
+                                + " is gone. The v2 API, which Patroni uses with `etcd:` instead of `etcd3:`, is off"
+                                + " by default since 3.4.")
                     .showing(ClusterFact.GATEWAY, ClusterFact.ENDPOINTS)
                     .causedBy("gateway-off"),
             // The network.
@@ -277,8 +278,8 @@ final class ConnectionErrors {
                             "The client's own timeout ended before it had an answer. It says that for a slow cluster,"
                                     + " and also if it could not connect at all. A write may have been applied all the"
                                     + " same.",
-                            "Check the client's endpoints, their scheme, and its certificates. The line above the"
-                                    + " error often has the cause, so paste that too.")
+                            "Check the client's endpoints, their scheme, its certificates, and any firewall on its"
+                                    + " way. The line above the error often has the cause, so paste that too.")
                     .or(
                             "etcdserver: context deadline exceeded",
                             "DEADLINE_EXCEEDED",

@@ -114,7 +114,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         // A traceback has its error at the end, so the whole message is searched.
         var paste = ErrorPaste.of(typed);
         return parseCorrected(text, parsed)
-                .or(() -> inquiries.isHypothetical() ? Optional.empty() : findObjection(text, sentence))
+                .or(() -> inquiries.isHypothetical()
+                        ? Optional.empty()
+                        : findObjection(text, sentence)
+                                .map(objection -> asksForHelp(sentence) ? sentence.inquire(Topic.STATE) : objection))
                 .or(() -> isTyped(text, paste) ? deletions.match() : Optional.empty())
                 .or(() -> interpretPaste(text, paste, sentence, replies))
                 .or(inquiries::matchSteps)
@@ -372,6 +375,13 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         }
         var isError = !PastedErrorMatcher.isAlert(text) && (paste.isKnown() || PastedErrorMatcher.hasErrorSyntax(text));
         return Optional.of(isError ? sentence.inquire(paste) : sentence.inquire(Topic.STATE));
+    }
+
+    /// With no plan to stop, `etcd is down. I do not want to delete the data. what now?` is a complaint.
+    private boolean asksForHelp(Sentence sentence) {
+        return !known.hasOpenRun().getAsBoolean()
+                && new ObjectionMatcher(sentence).isQuestion()
+                && new ComplaintMatcher(sentence).isComplaint();
     }
 
     /// Any other answer to `please do not go on with this` would look as if the run had stopped. A pasted log may

@@ -79,7 +79,7 @@ record ObjectionMatcher(Sentence sentence) {
         return !sentence.hosts().isEmpty() && sentence.hasTerm("not") && !isQuestion();
     }
 
-    private boolean isQuestion() {
+    boolean isQuestion() {
         return sentence.typed().stream()
                 .anyMatch(clause -> QUESTION_START.matcher(clause).lookingAt());
     }

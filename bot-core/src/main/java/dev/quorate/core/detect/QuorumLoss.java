@@ -15,6 +15,7 @@ import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.UnfinishedRestoreCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
@@ -239,7 +240,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var codes =
                 found.stream().filter(one -> one.isOn(host)).map(Finding::code).toList();
         if (codes.contains(WipedDataCause.DATA_WIPED) || codes.contains(EmptyStartCause.VOTES_EMPTY)) {
-            return "is gone";
+            return ObservedHost.at(host, seen)
+                            .filter(WipedDataCause::mayNeverHaveRun)
+                            .isPresent()
+                    ? "is missing"
+                    : "is gone";
         }
         if (codes.contains(WipedDataCause.DATA_ROLLED_BACK)) {
             return "is a copy that may lack writes";

@@ -141,13 +141,14 @@ public record DiagnoseQuestion() implements Question {
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
+            var withWarnings = addRecentWarnings(all, first);
             var row = Report.Row.text(
                     LoadMeasurement.of(second).describe(second.name().value())
-                            + (RecentWarnings.isAmong(addRecentWarnings(before, first))
+                            + (RecentWarnings.isAmong(withWarnings)
                                     ? " That covers only the last seconds, and not the warnings in my first answer."
                                     : ""));
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
-            return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
+            return Optional.of(report.about(withWarnings)).filter(_ -> needsSecondSample(first, before));
         }
         return Optional.of(
                 reportOn(second, all, new Advice(fresh, advice.first().filter(fresh::contains), Optional.empty())));

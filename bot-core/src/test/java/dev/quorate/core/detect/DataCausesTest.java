@@ -85,6 +85,22 @@ final class DataCausesTest {
     }
 
     @Test
+    void without_a_member_list_a_host_on_which_etcd_has_logged_nothing_is_not_said_to_have_lost_data() {
+        var host = new BrokenHost(Scene.of(2).silent(1), 2).where(one -> {
+            one.wiped();
+            one.entries.clear();
+        });
+
+        assertThat(host.finding("data-wiped").summary()).contains("may never have started");
+        assertThat(Findings.detect(host.seen()))
+                .noneMatch(finding -> finding.summary().contains("is gone"));
+        assertThat(host.logs("ready to serve client requests")
+                        .finding("data-wiped")
+                        .summary())
+                .contains("is gone");
+    }
+
+    @Test
     void an_empty_directory_proves_nothing_where_a_script_names_another() {
         var flags = new TreeSet<>(List.of("--data-dir"));
         var host = BrokenHost.ofThree()

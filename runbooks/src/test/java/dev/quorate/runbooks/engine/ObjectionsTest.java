@@ -53,6 +53,14 @@ final class ObjectionsTest {
     }
 
     @Test
+    void a_complaint_that_names_what_must_not_be_lost_is_diagnosed_while_no_plan_is_open() throws InterruptedException {
+        var words =
+                "etcd stopped working after member add. I do not want to delete the data. how do I go back or forward?";
+
+        assertThat(room.reply("bob", words).text()).startsWith("prod-eu is ").doesNotContain("nothing to stop");
+    }
+
+    @Test
     void a_run_is_named_with_stop_and_goes_on() throws Exception {
         var plan = room.plan();
         var answer = new CompletableFuture<String>();

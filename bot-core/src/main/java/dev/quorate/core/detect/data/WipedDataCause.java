@@ -3,8 +3,10 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
@@ -87,9 +89,25 @@ public final class WipedDataCause implements HostCause {
                         && !host.isMaskedByRun()
                         && !mayUseOtherFiles(host))
                 .map(data -> DATA_WIPED
-                        .on(host.address(), "etcd is down on " + host.address() + " because its data is gone.")
+                        .on(
+                                host.address(),
+                                mayNeverHaveRun(host)
+                                        ? host.address()
+                                                + " has no data, and its log has no line of etcd, so etcd may never"
+                                                + " have started there."
+                                        : "etcd is down on " + host.address() + " because its data is gone.")
                         .shownBy(host.evidence(describeEmpty(data)))
                         .shownBy(host.lastStart().findEvidence(BOOTSTRAPPED_LINE)));
+    }
+
+    /// Only the member list tells a member that was added and never started from one that has lost its data.
+    public static boolean mayNeverHaveRun(ObservedHost host) {
+        return host.seen().lastMemberList().isEmpty()
+                && host.data().filter(data -> data.entries().isEmpty()).isPresent()
+                && host.inspection()
+                        .filter(exam -> !exam.unread().contains(HostExam.Part.LOG))
+                        .isPresent()
+                && host.logLines().stream().noneMatch(line -> line.source() == LogLine.Source.ETCD);
     }
 
     /// `member` has files, and I could not list them, as on a disk that hangs.

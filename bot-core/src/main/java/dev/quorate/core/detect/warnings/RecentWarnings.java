@@ -55,6 +55,8 @@ public final class RecentWarnings {
     /// A client that goes away, an expired token, one retry or one lost race is no news by itself.
     private static final LogPattern MINOR_LINE = LogPattern.from(
                     "etcd v3.5.16 server/etcdserver/api/v3rpc/watch.go", "^failed to (send|receive) .* gRPC stream")
+            // A client in Java gives up a handshake, as the bot does when its start is slow.
+            .orFrom("etcd v3.5.16 server/embed/config_logging.go", "^rejected connection.*tls: bad record MAC")
             .orFrom("etcd v3.4.23 auth/store.go", "^invalid auth token")
             .orFrom("etcd v3.4.23 auth/jwt.go", "(?i)^failed to parse (a )?JWT token")
             .orFrom("etcd v3.4.23 etcdserver/util.go", "^failed to apply request.*(lease not found|has been compacted)")

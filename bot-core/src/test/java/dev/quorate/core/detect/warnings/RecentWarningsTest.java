@@ -88,6 +88,7 @@ final class RecentWarningsTest {
     void a_rejected_client_is_named_and_a_port_check_is_not() {
         var ward = new Ward()
                 .logs(1, 500, rejected("10.0.1.250", "EOF"))
+                .logs(1, 1, rejected("10.0.1.254", "local error: tls: bad record MAC"))
                 .logs(1, 3, rejected("10.0.9.7", "tls: failed to verify certificate: x509: certificate has expired"));
 
         assertThat(evidence(ward.seen())).singleElement().asString().startsWith("3 times on 10.0.1.1, from 10.0.9.7: ");
