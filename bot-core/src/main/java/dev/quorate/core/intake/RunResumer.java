@@ -136,16 +136,20 @@ public record RunResumer(
     /// Voids a waiting plan whose rule has changed, because its card may promise what a stricter rule forbids. If the
     /// rule is the same, reviews the votes, because the configured people may have changed. Only a plan
     /// that stays open is said to be still waiting.
-    private void reviewWaitingPlan(RunProgress waiting) {
+    private void reviewWaitingPlan(RunProgress found) {
+        var hasNewRule = !policy.ruleFor(found.plan()).equals(found.request().rule());
+        var waiting = recorder.append(
+                found.run(),
+                hasNewRule || expiry.isExpired(found)
+                        ? new RunEvent.Recovered(AFTER_RESTART_TEXT.strip())
+                        : recoveredEvent(found, AFTER_RESTART_TEXT));
         var risk = waiting.plan().risk();
-        if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
+        if (hasNewRule) {
             var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
                     + " changed. Ask again for a plan under the current rule.";
             recorder.appendHalt(waiting.run(), new RunEvent.Closed(RunState.VOID, why), HaltCode.CONFIGURATION_CHANGED);
-        } else if (expiry.isExpired(waiting)) {
-            votes.revalidateVotes(waiting);
         } else {
-            votes.revalidateVotes(recorder.append(waiting.run(), recoveredEvent(waiting, AFTER_RESTART_TEXT)));
+            votes.revalidateVotes(waiting);
         }
     }
 

@@ -185,6 +185,9 @@ final class AccessCausesTest {
         var found = ward.logs(2, 1, "health check for peer 1 could not connect: remote error: tls: bad certificate")
                 .only("certificate-refused 10.0.1.2");
         assertThat(found.evidence().getFirst().text()).contains("authentication failed");
+        assertThat(ward.silent(2, Silence.TLS).found())
+                .as("it may serve, unseen by the bot")
+                .isEmpty();
     }
 
     @Test

@@ -149,6 +149,7 @@ public final class CertificateMismatchDetector implements Detector {
                 .anyMatch(line -> line.at().isAfter(started));
         if (member.isServing()
                 || member.isSilent(EndpointView.Silence.DENIED)
+                || member.isSilent(EndpointView.Silence.TLS)
                 || (!isStranger
                         && member.searchLog(REFUSAL_LINE).stream()
                                 .noneMatch(line -> line.at().isAfter(started)))

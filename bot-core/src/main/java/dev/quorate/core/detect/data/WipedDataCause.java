@@ -100,9 +100,9 @@ public final class WipedDataCause implements HostCause {
                         .shownBy(host.lastStart().findEvidence(BOOTSTRAPPED_LINE)));
     }
 
-    /// Only the member list tells a member that was added and never started from one that has lost its data.
+    /// Only a member that answers tells one that was added and never started from one that has lost its data.
     public static boolean mayNeverHaveRun(ObservedHost host) {
-        return host.seen().lastMemberList().isEmpty()
+        return host.seen().answered().isEmpty()
                 && host.data().filter(data -> data.entries().isEmpty()).isPresent()
                 && host.inspection()
                         .filter(exam -> !exam.unread().contains(HostExam.Part.LOG))

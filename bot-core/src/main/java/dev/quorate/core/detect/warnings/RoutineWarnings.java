@@ -38,12 +38,17 @@ final class RoutineWarnings {
                     "^removed member ([0-9a-f]{1,16})\\b", "^removed member removed-remote-peer-id=([0-9a-f]{1,16})\\b")
             .reading("removed-remote-peer-id");
 
-    /// A port check by a load balancer or by the bot, the second line that a slow request gets, and what systemd says
-    /// when a plan masks a unit in a crash loop.
+    /// A port check by a load balancer or by the bot, the second line that a slow request gets, a rolling upgrade, and
+    /// what systemd says when a plan masks a unit in a crash loop.
     private static final LogPattern ALWAYS_ROUTINE = LogPattern.from(
                     "etcd v3.5.16 server/embed/config_logging.go",
                     "^rejected connection.*\\b(EOF|connection reset by peer)")
             .orFrom("etcd v3.5.16 server/etcdserver/api/v3rpc/interceptor.go", "^request stats")
+            .orFrom(
+                    "etcd v3.4.23 etcdserver/cluster_util.go",
+                    "found higher-versioned member",
+                    "has a higher version",
+                    "version .* is not up-to-date")
             .orFrom("systemd", "Failed to schedule restart job: .* is masked", "Failed with result 'resources'");
 
     /// When any member has stopped, was launched or became ready, by the bot's clock.
