@@ -57,6 +57,11 @@ public record LogLine(Instant at, Source source, String text, ParsedLine parsed)
                         : parsed.level() != ParsedLine.Level.INFO);
     }
 
+    /// Whether this member's id stands in the line, in its words or in any field.
+    public boolean mentions(MemberId member) {
+        return text.contains(member.hex());
+    }
+
     /// Whether the line has these words, as logged or in its message. It stays for code that others wrote.
     public boolean says(Pattern words) {
         return words.matcher(text).find() || words.matcher(message()).find();

@@ -31,9 +31,7 @@ public interface HostReader {
 
     /// Reads what the etcd in this view has logged lately as a warning or worse. Changes nothing, never throws because
     /// of the host, and returns within the deadline. Empty if the log cannot be read.
-    default Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
-        return Optional.empty();
-    }
+    Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline);
 
     /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new
     /// peer certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the

@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
@@ -180,6 +181,11 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     public synchronized WalResult readWalInUse(Address address, String dataDirectory, Duration deadline) {
         advanceSimulation();
         return hosts.readWal(address, host -> host.readWalInUse(dataDirectory, databases.fileBytes(address)));
+    }
+
+    @Override
+    public Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
     }
 
     @Override

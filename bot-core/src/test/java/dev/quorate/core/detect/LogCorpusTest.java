@@ -158,6 +158,8 @@ final class LogCorpusTest {
             "HostOutputLayout.EXPECTED_PATTERN",
             "HostOutputLayout.GOAL_PATTERN",
             "PeerLines.PEER_ID",
+            "RecentWarnings.ERROR_LINE",
+            "RecentWarnings.SOURCE_FILE",
             "SlowNetworkDetector.STREAM_LOST_LINE",
             "StartLog.LAUNCH_LINE",
             "StartLog.LISTENING_LINE");

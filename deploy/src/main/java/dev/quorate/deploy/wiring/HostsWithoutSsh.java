@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WarningLog;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -54,6 +55,11 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         return new WalResult.NotRead(REFUSAL_REASON);
+    }
+
+    @Override
+    public Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
     }
 
     @Override

@@ -68,6 +68,10 @@ public final class RecentWarnings {
                     "^ignored out-of-date read index")
             .orFrom("etcd v3.4.23 etcdserver/raft.go", "server is likely overloaded");
 
+    private static final LogPattern ERROR_LINE = LogPattern.of("^").atLeast(ParsedLine.Level.ERROR);
+    private static final LogPattern SOURCE_FILE =
+            LogPattern.of(" caller=([^:]+)").reading("caller");
+
     private static final Pattern BELOW_A_SECOND = Pattern.compile("(\\(|timeout for )[\\d.]+(ms|µs)[),]");
     private static final Pattern VARYING_PARTS =
             Pattern.compile("(?<=request )\".*\"|(?<=token: ).*|[0-9a-f]*\\d[0-9a-f.]*(ms|s|µs)?");
@@ -77,7 +81,7 @@ public final class RecentWarnings {
         boolean isMinor() {
             return MINOR_LINE.matches(line)
                     || (SLOWNESS_LINE.matches(line)
-                            && BELOW_A_SECOND.matcher(line.message()).find());
+                            && BELOW_A_SECOND.matcher(line.gist()).find());
         }
     }
 
@@ -104,10 +108,7 @@ public final class RecentWarnings {
         /// The file of etcd's source that has logged it, or else its words.
         String origin() {
             var line = example().line();
-            return line.parsed()
-                    .field("caller")
-                    .map(caller -> caller.split(":", 2)[0])
-                    .orElse(toKind(line.message()));
+            return SOURCE_FILE.find(line).map(found -> found.group(1)).orElse(toKind(line.gist()));
         }
 
         Clue toClue() {
@@ -207,7 +208,7 @@ public final class RecentWarnings {
                 .filter(Kind::standsOut)
                 .sorted(Comparator.comparing(Kind::isOnlySlowness)
                         .thenComparing(
-                                kind -> kind.example().line().parsed().level().compareTo(ParsedLine.Level.ERROR) < 0)
+                                kind -> !ERROR_LINE.matches(kind.example().line()))
                         .thenComparing(Comparator.comparingLong(Kind::count).reversed()))
                 .collect(Collectors.partitioningBy(kind -> origins.add(kind.origin())));
         return Stream.of(true, false)

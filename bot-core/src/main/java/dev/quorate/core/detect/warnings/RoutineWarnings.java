@@ -58,16 +58,17 @@ final class RoutineWarnings {
 
     /// The time in which the member with this id was away, by the bot's clock. One that has crashed has logged no stop,
     /// so its absence begins with its start before that.
-    private record Absence(String id, Instant from, Instant until) {}
+    private record Absence(MemberId id, Instant from, Instant until) {}
 
     RoutineWarnings(ClusterState seen) {
         for (var member : ObservedMember.all(seen)) {
-            var id = member.id().map(MemberId::hex);
+            var id = member.id();
             var from = Instant.EPOCH;
             for (var line : logOf(member).map(WarningLog::others).orElse(List.of())) {
                 var at = toBotTime(line.at(), member);
                 var removed = REMOVAL_LINE.find(line);
-                removed.ifPresent(found -> absences.add(new Absence(found.group(1), Instant.EPOCH, at)));
+                removed.flatMap(found -> MemberId.parse(found.group(1)))
+                        .ifPresent(gone -> absences.add(new Absence(gone, Instant.EPOCH, at)));
                 if (removed.isPresent() || isTurn(line)) {
                     turns.add(at);
                 }
@@ -133,12 +134,12 @@ final class RoutineWarnings {
     }
 
     private boolean isAboutAbsentPeer(LogLine line, Instant at, ObservedMember member) {
-        var own = member.id().map(MemberId::hex).orElse("");
+        var own = member.id().orElse(MemberId.NOBODY);
         return absences.stream()
                 .anyMatch(peer -> !peer.id().equals(own)
                         && at.isAfter(peer.from())
                         && at.isBefore(peer.until().plus(SETTLING))
-                        && line.text().contains(peer.id()));
+                        && line.mentions(peer.id()));
     }
 
     private static boolean isTurn(LogLine line) {
