@@ -217,7 +217,7 @@ public final class CaTrustDetector implements Detector {
                         + (comeBack
                                 ? "Wait for each to be up again. The cluster has no quorum during the first restart"
                                 : "Do not wait in between. The cluster has no quorum until a majority has restarted")
-                        + ", so I offer no plan for this. The data is kept." + notes,
+                        + ", so I offer no plan for this." + notes,
                 restart));
         return cures;
     }
