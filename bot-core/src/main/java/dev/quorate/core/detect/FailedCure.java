@@ -18,7 +18,6 @@ import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +71,7 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
         var attempts = ObservedMember.all(seen).stream()
                 .filter(member -> finding.isOn(member.host()) || finding.subject() instanceof Subject.Cluster)
                 .map(member -> {
-                    var since = advice.at().plus(Duration.between(seen.at(), member.hostTime()));
+                    var since = advice.at().plus(member.skew());
                     return findChangedFile(member, finding, since)
                             .or(() -> findRestart(member, advice, since))
                             .filter(clue -> clue.at().plus(TIME_TO_WORK).isBefore(member.hostTime()));
@@ -127,7 +126,7 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
         if (cures.isEmpty()) {
             var host = finding.subject() instanceof Subject.Host(var own)
                     ? own
-                    : seen.addresses().stream().min(Comparator.naturalOrder()).orElseThrow();
+                    : seen.nameOf(seen.endpoints().getFirst());
             cures.add(new Cure.Command(
                     "The cause may be another one. Read the log of " + host + ".", BotCommand.logs(host)));
         }

@@ -213,7 +213,12 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     /// The time of the observation by the host's own clock, which dates its log and judges certificates.
     public Instant hostTime() {
-        return seen.at().plus(seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO));
+        return seen.at().plus(skew());
+    }
+
+    /// How far the host's clock is ahead of the bot's; zero if it was not read.
+    public Duration skew() {
+        return seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO);
     }
 
     public HostSettings settings() {
@@ -226,7 +231,6 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     /// Whether etcd has started only while the bot was looking, so that its silence says nothing about it now.
     public boolean hasStartedSinceSilence() {
-        var skew = Duration.between(seen.at(), hostTime());
         var inPod = seen.pod(host())
                 .flatMap(PodFacts::status)
                 .flatMap(status -> status.state() instanceof PodFacts.Running(var started)
@@ -234,15 +238,14 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
                         : Optional.empty());
         var started = inPod.or(() -> process().map(HostExam.EtcdProcess::started));
         return silence()
-                .map(silent -> silent.evidence().at().plus(skew).minus(TIME_TO_LISTEN))
+                .map(silent -> silent.evidence().at().plus(skew()).minus(TIME_TO_LISTEN))
                 .flatMap(since -> started.filter(since::isBefore))
                 .isPresent();
     }
 
     /// Whether its first sample was taken after this time of its host's clock.
     public boolean wasSampledAfter(Instant time) {
-        var skew = Duration.between(seen.at(), hostTime());
         return vitals().samples().stream()
-                .allMatch(sample -> sample.at().plus(skew).isAfter(time));
+                .allMatch(sample -> sample.at().plus(skew()).isAfter(time));
     }
 }

@@ -158,8 +158,8 @@ public final class RecentWarnings {
             if (!log.get().isWhole()) {
                 cutShort.add(member.host());
             }
-            for (var sample : routine.leaveOutOf(log.get(), member)) {
-                var at = RoutineWarnings.toBotTime(sample.line().at(), member);
+            for (var sample : routine.findUnusual(log.get(), member)) {
+                var at = sample.line().at().minus(member.skew());
                 logged.add(new Logged(member.host(), at, sample.line(), sample.count()));
             }
         }

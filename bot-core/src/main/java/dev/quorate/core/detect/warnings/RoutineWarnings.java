@@ -65,7 +65,7 @@ final class RoutineWarnings {
             var id = member.id();
             var from = Instant.EPOCH;
             for (var line : logOf(member).map(WarningLog::others).orElse(List.of())) {
-                var at = toBotTime(line.at(), member);
+                var at = line.at().minus(member.skew());
                 var removed = REMOVAL_LINE.find(line);
                 removed.flatMap(found -> MemberId.parse(found.group(1)))
                         .ifPresent(gone -> absences.add(new Absence(gone, Instant.EPOCH, at)));
@@ -81,7 +81,7 @@ final class RoutineWarnings {
             }
             var started = member.startedAt();
             if (from.equals(Instant.EPOCH) && id.isPresent() && started.isPresent()) {
-                absences.add(new Absence(id.get(), from, toBotTime(started.get(), member)));
+                absences.add(new Absence(id.get(), from, started.get().minus(member.skew())));
             }
         }
     }
@@ -96,12 +96,8 @@ final class RoutineWarnings {
                 .or(() -> tail.isEmpty() ? Optional.empty() : Optional.of(WarningLog.of(tail, false)));
     }
 
-    static Instant toBotTime(Instant logged, ObservedMember member) {
-        return logged.minus(Duration.between(member.seen().at(), member.hostTime()));
-    }
-
     /// Returns the samples of the last hour that are not routine.
-    List<WarningLog.Sample> leaveOutOf(WarningLog log, ObservedMember member) {
+    List<WarningLog.Sample> findUnusual(WarningLog log, ObservedMember member) {
         var created = log.others().stream().filter(NEW_MEMBER_LINE::matches).map(LogLine::at);
         var since = Stream.concat(created, Stream.of(member.hostTime().minus(WarningLog.WINDOW)))
                 .max(Comparator.naturalOrder())
@@ -116,7 +112,7 @@ final class RoutineWarnings {
     }
 
     private boolean isRoutine(LogLine line, List<LogLine> ownTurns, ObservedMember member) {
-        var at = toBotTime(line.at(), member);
+        var at = line.at().minus(member.skew());
         // A crash is no restart, although one follows it at once.
         var margin = line.source() == LogLine.Source.ETCD ? CLOCK_MARGIN : Duration.ZERO;
         return ALWAYS_ROUTINE.matches(line)
