@@ -2,7 +2,7 @@
 # The lab's options. `up` sets them, and the state directory keeps them until `down`.
 
 flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm statefulset)
-charts=(etcd-io milvus mayastor bitnami-8 apisix groundhog2k cloudpirates kamaji karmada karmada-claims)
+charts=(etcd-io milvus mayastor bitnami-8 apisix groundhog2k cloudpirates kamaji karmada karmada-claims kcp)
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0

@@ -2,7 +2,7 @@
 # One story for each shape of `deploy/lab up --chart`. Each begins with a new cluster, which nobody has adapted to the bot.
 
 chart_stories=(chart-etcd-io chart-milvus chart-bitnami-8 chart-apisix chart-groundhog2k chart-cloudpirates chart-kamaji
-  chart-karmada chart-karmada-claims)
+  chart-karmada chart-karmada-claims chart-kcp)
 
 # The members' short names resolve only in their own namespace, and the bot is outside it.
 story_chart_etcd_io() {
@@ -32,6 +32,7 @@ story_chart_bitnami_8() {
   [[ $(list_pods; list_members) == "$before" ]] || wrong 'a pod was stopped, or a member has lost its id.'
 }
 
+# Follows LOOK.
 story_chart_apisix() { repairs_as_installed break_by_hidden_crash; }
 
 story_chart_groundhog2k() {
@@ -106,6 +107,28 @@ story_chart_karmada_claims() {
   save_snapshot
   rebuild 'restore cluster from latest'
   [[ $(list_members | grep -c ', http://etcd-[0-2]\.') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
+}
+
+# Follows FIX_PEER_URL. Each repair must keep the names that the other pods resolve, and not the advertised ones.
+story_chart_kcp() {
+  sed -i 's/kubernetes: {/&connect: direct, /' "$state/quorate.yaml"
+  start_bot_and_listen
+  allow_repairs
+  lab etcdctl etcd-0 member update "$(list_members | awk -F', ' '$3 == "etcd-0" { print $1 }')" --peer-urls=http://etcd-0:2380 >/dev/null
+  check_setup
+  expect "$checked" 'would not work.*no other pod can resolve'
+  follow_check
+  break_by_wipe
+  replace etcd-1
+  lab break etcd-0 damage-database >/dev/null
+  lab break etcd-2 damage-database >/dev/null
+  owed=$(count_writes)
+  await advises 'recover cluster from etcd-1'
+  rebuild "$advice"
+  await members_have_writes >>"$work/said"
+  save_snapshot
+  rebuild 'restore cluster from latest'
+  [[ $(list_members | grep -c ', http://etcd-[0-2]\.etcd:2380') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
 }
 
 break_by_wipe() { break_for_plan etcd-1 wipe data-wiped; }

@@ -46,6 +46,10 @@ install_for() { # STORY
     chart-kamaji) choices+=(--auth) secrets=(--tls-secret etcd-client --ca-secret etcd-ca) ;;
     chart-karmada*) secrets=(--tls-secret etcd-client) ;;
     chart-*) ;;
+    advice-scaled-up*) choices=(--chart mayastor --members 1) installed='' ;;
+    advice-moved-pod) choices=(--chart karmada) secrets=(--tls-secret etcd-client) installed='' ;;
+    advice-old-volumes) choices=(--members 1 --tls --auth) secrets=(--tls-secret etcd-client --password-secret etcd-root/password) ;;
+    advice-stuck-policy) choices=(--chart karmada-claims) secrets=(--tls-secret etcd-client) installed='' ;;
     rebuild-lone) choices=(--chart milvus --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-lone-deleted) choices=(--chart cloudpirates --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-claims-bitnami) choices=(--chart milvus) ;;
@@ -81,5 +85,5 @@ configure_bot_with_role() {
   chmod 600 "$work/bot.conf"
   endpoints=$(grep -oE 'https?://[^" ]*:2379' "$work/init/quorate.yaml" | sed 's/.*/"&"/' | paste -sd,)
   section="$(printf '%s: %s, ' "${flags[@]#--}")kubeconfig: $work/bot.conf"
-  sed -i -E "/^    (auth|tls):/d; s|^    endpoints:.*|    endpoints: [$endpoints]\n    watch: {}\n    kubernetes: {$section}|" "$state/quorate.yaml"
+  sed -i -E "/^    (auth|tls|watch|kubernetes):/d; s|^    endpoints:.*|    endpoints: [$endpoints]\n    watch: {}\n    kubernetes: {$section}|" "$state/quorate.yaml"
 }

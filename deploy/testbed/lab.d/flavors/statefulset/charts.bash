@@ -24,7 +24,7 @@ image_of_chart() {
 }
 
 # What follows the pod's name in the members' URLs.
-member_domain() { if [[ ${choice[chart]} == etcd-io ]]; then echo etcd; else echo "$pod_domain"; fi; }
+member_domain() { if [[ ${choice[chart]} =~ ^(etcd-io|kcp)$ ]]; then echo etcd; else echo "$pod_domain"; fi; }
 
 peer_scheme() { if [[ ${choice[chart]} == karmada* ]]; then echo http; else scheme; fi; }
 

@@ -2,13 +2,31 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds the one node to which a pod or a volume is tied. Any label but the hostname may be on several nodes.
+/// Finds the one node to which a pod or a volume is tied.
 final class NodePins {
     private static final String HOSTNAME = "kubernetes.io/hostname";
 
+    /// The labels that Kubernetes and the clouds give to whole groups of nodes.
+    private static final Pattern SHARED_LABEL =
+            Pattern.compile("(?i)(.*[/._-])?(zone|region|os|arch|instance-type|(node)?(pool|group))|node-role\\..*");
+
     private NodePins() {}
+
+    /// A provisioner ties a volume by a label of its choice, with the value that the volume's node has. People choose
+    /// the labels of a pod for groups of nodes, so there only the hostname counts.
+    static boolean tiesVolume(JsonNode selector) {
+        var terms = selector.path("nodeSelectorTerms");
+        return findOnlyNode(selector).isPresent()
+                || (terms.size() == 1
+                        && Fields.items(terms.at("/0/matchExpressions"))
+                                .anyMatch(rule -> hasOneValue(rule)
+                                        && !SHARED_LABEL
+                                                .matcher(Fields.text(rule.path("key")))
+                                                .matches()));
+    }
 
     /// Whether the next pod can run only on the node of this one. A node's hostname label need not be its name.
     static boolean keepsNode(JsonNode pod, JsonNode next) {
@@ -23,7 +41,7 @@ final class NodePins {
     }
 
     /// A node need match only one of a selector's terms, so all of them must name the same node.
-    static Optional<String> findOnlyNode(JsonNode selector) {
+    private static Optional<String> findOnlyNode(JsonNode selector) {
         var nodes = Fields.items(selector.path("nodeSelectorTerms"))
                 .map(NodePins::findInTerm)
                 .distinct()
@@ -35,9 +53,13 @@ final class NodePins {
         return Stream.of(
                         Fields.findItem(term.path("matchFields"), "key", "metadata.name"),
                         Fields.findItem(term.path("matchExpressions"), "key", HOSTNAME))
-                .filter(rule -> "In".equals(Fields.text(rule.path("operator")))
-                        && rule.path("values").size() == 1)
+                .filter(NodePins::hasOneValue)
                 .flatMap(rule -> Fields.findName(rule.at("/values/0")).stream())
                 .findFirst();
+    }
+
+    private static boolean hasOneValue(JsonNode rule) {
+        return "In".equals(Fields.text(rule.path("operator")))
+                && rule.path("values").size() == 1;
     }
 }

@@ -1,32 +1,37 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Url;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Works out from its template where clients reach the etcd of one pod.
-record PodEndpoint(String pod, EtcdContainer container, PodTemplate template) {
+record PodEndpoint(PodAddress address, EtcdContainer container) {
     private static final Pattern URL = Pattern.compile("(https?)://([^,/]*):(\\d{1,5})\\b");
-    private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\(hostname\\)|`hostname`|\\$(\\w++)");
     private static final int MAX_PORT = 65_535;
 
     /// Its host may be a variable that only the running pod knows.
     private record LooseUrl(String scheme, String host, int port) {}
 
-    /// The host is that of the pod's peer URL, if that is a name of the pod, and else `defaultHost`.
+    String pod() {
+        return address.pod();
+    }
+
+    PodTemplate template() {
+        return address.template();
+    }
+
+    /// The host is that of the pod's peer URL, if the template has one that other pods resolve, and else `defaultHost`.
     Url toUrl(String defaultHost) {
-        var host = Stream.concat(listUrls("ETCD_INITIAL_ADVERTISE_PEER_URLS"), listUrls("ETCD_INITIAL_CLUSTER"))
-                .filter(this::isOwn)
-                .map(LooseUrl::host)
-                .findFirst()
-                .orElse(defaultHost);
+        var host = address.listPeerUrls().map(Url::host).findFirst().orElse(defaultHost);
         var advertised = listUrls("ETCD_ADVERTISE_CLIENT_URLS").toList();
         var listening =
                 listUrls("ETCD_LISTEN_CLIENT_URLS").filter(url -> !url.host().matches("localhost|127\\..*|\\[::1]"));
-        return Stream.of(advertised.stream().filter(this::isOwn), listening, advertised.stream())
+        return Stream.of(
+                        advertised.stream().filter(url -> address.isOwnName(url.host())),
+                        listening,
+                        advertised.stream())
                 .flatMap(urls -> urls)
                 .findFirst()
                 .map(url -> new Url(url.scheme(), host, url.port()))
@@ -40,14 +45,11 @@ record PodEndpoint(String pod, EtcdContainer container, PodTemplate template) {
     }
 
     private boolean isOn(String variable) {
-        return template.flag(variable)
-                .or(() -> template.setting(variable))
+        return template()
+                .flag(variable)
+                .or(() -> template().setting(variable))
                 .filter(value -> !value.matches("(?i)false|f|0"))
                 .isPresent();
-    }
-
-    private boolean isOwn(LooseUrl url) {
-        return url.host().matches(Pattern.quote(pod) + "(\\.[\\w-]+)*+") && Address.isValid(url.host());
     }
 
     private int findClientPort() {
@@ -60,15 +62,7 @@ record PodEndpoint(String pod, EtcdContainer container, PodTemplate template) {
     }
 
     private Stream<LooseUrl> listUrls(String variable) {
-        var value =
-                template.flag(variable).orElseGet(() -> template.environment().getOrDefault(variable, ""));
-        var expanded = SHELL_VARIABLE
-                .matcher(value)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null
-                                ? pod
-                                : template.environment().getOrDefault(found.group(1), found.group())));
-        return URL.matcher(expanded)
+        return URL.matcher(address.expand(variable))
                 .results()
                 .map(url -> new LooseUrl(url.group(1), url.group(2), Integer.parseInt(url.group(3))))
                 .filter(url -> isPort(url.port()));

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.cluster.Url;
@@ -56,7 +57,7 @@ public record StatefulSetLayout(
             var pod = set.podName(object.firstOrdinal() + index);
             var etcd = EtcdContainer.find(set, object.makePod(pod), container);
             var template = etcd.toTemplate(new ContainerVariables(etcd, read, redaction), redaction);
-            members.add(new PodEndpoint(pod, etcd, template));
+            members.add(new PodEndpoint(new PodAddress(pod, object.service(), template, List.of()), etcd));
         }
         var domain = "." + object.service() + "." + set.namespace() + ".svc.cluster.local";
         var endpoints = members.stream()

@@ -63,8 +63,7 @@ final class StorageReader {
     private PodStorage readVolume(String name, Requests requests) {
         try {
             var json = requests.await(volumes.share(name, () -> requests.startCall(_ -> requests.readVolume(name))));
-            var isLoose = new VolumeObject(name, json).differsByNode();
-            lastRead.put(name, isLoose ? PodStorage.CLAIM_ON_HOST_PATH : PodStorage.CLAIM);
+            lastRead.put(name, new VolumeObject(name, json).classify());
         } catch (KubernetesException e) {
             if (e.kind() == Kind.FORBIDDEN) {
                 lastRead.putIfAbsent(name, PodStorage.UNCHECKED_CLAIM);

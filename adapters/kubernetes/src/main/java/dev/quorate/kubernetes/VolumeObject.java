@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.kubernetes.api.KubernetesException;
 import java.util.Optional;
 
@@ -14,10 +15,14 @@ record VolumeObject(String name, JsonNode json) {
         return claimUid.equals(Fields.text(json.at("/spec/claimRef/uid")));
     }
 
-    /// Whether it is another folder on each node that may take its pod.
-    boolean differsByNode() {
-        return json.path("spec").has("hostPath")
-                && NodePins.findOnlyNode(json.at("/spec/nodeAffinity/required")).isEmpty();
+    /// A `hostPath` is another folder on each node that may take its pod. An affinity cannot be changed once it is set,
+    /// so one that allows several nodes has no cure.
+    PodStorage classify() {
+        var affinity = json.at("/spec/nodeAffinity/required");
+        if (!json.path("spec").has("hostPath") || NodePins.tiesVolume(affinity)) {
+            return PodStorage.CLAIM;
+        }
+        return affinity.isMissingNode() ? PodStorage.CLAIM_ON_HOST_PATH : PodStorage.UNKNOWN_KIND;
     }
 
     /// Says in a clause why the volume would not outlive its claim.

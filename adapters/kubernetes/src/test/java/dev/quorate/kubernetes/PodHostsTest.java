@@ -152,12 +152,13 @@ final class PodHostsTest {
         ""                                           | ""                                 | true
         'pv.kubernetes.io/bound-by-controller':'yes' | volumeName:'disk-2'                | true
         'pv.kubernetes.io/bind-completed':'yes'      | volumeName:'disk-2'                | false
+        'pv.kubernetes.io/bound-by-controller':'yes' | volumeName:'pvc-0d5c2f0e-6f0b-4c57-9d5e-3a1b7c9e2f41' | false
         ""                                           | dataSource:{kind:'VolumeSnapshot'} | false
         """)
     void datesAClaimOnlyIfItTakesOverNoData(String annotation, String spec, boolean isDated) {
         api.put(
                 "persistentvolumeclaims/data-etcd-1",
-                "{metadata:{creationTimestamp:'2026-03-01T10:00:00Z', annotations:{" + annotation + "}}, spec:{" + spec
+                "{metadata:{uid:'own', creationTimestamp:'2026-03-01T10:00:00Z', annotations:{" + annotation + "}}, spec:{" + spec
                         + "}}");
 
         assertThat(api.pod().storageCreated().isPresent()).isEqualTo(isDated);

@@ -13,6 +13,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PlanByHand;
+import dev.quorate.core.detect.pod.WorkForecast;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
@@ -65,19 +66,63 @@ public final class Advisor {
                 .toList();
         var holds = urgent.isEmpty() ? Optional.<Cure>empty() : new EmptyPodHolds(seen).advise();
         var held = holds.map(Cure::lines).orElse(List.of());
-        UnaryOperator<Finding> afterHolds = finding ->
-                finding.withCures(dropCovered(withWorkingCures(finding).cures(), held));
-        var next = AdviceOrder.findFirstToCure(
+        var next = holds.flatMap(this::after).orElse(this);
+        UnaryOperator<Finding> afterHolds =
+                finding -> next.withWorkingCures(finding.withCures(dropCovered(finding.cures(), held)));
+        var first = AdviceOrder.findFirstToCure(
                         found,
                         finding -> !afterHolds.apply(finding).cures().isEmpty(),
-                        finding -> !isRefused(printStopIfRefused(finding.cures().getFirst())))
+                        finding -> !next.isRefused(
+                                next.printStopIfRefused(finding.cures().getFirst())))
                 .map(afterHolds);
         return new Advice(
                 checked,
-                next.or(() -> holds.isPresent()
+                first.or(() -> holds.isPresent()
                         ? Optional.of(afterHolds.apply(urgent.getFirst()))
                         : new LastResort(this, seen).advise(urgent)),
                 holds);
+    }
+
+    /// Returns the advisor for the state that follows this work on pods, if that can be foreseen. It reads nothing,
+    /// because the cluster is not in that state yet.
+    private Optional<Advisor> after(Cure work) {
+        return work.podEffect()
+                .flatMap(new WorkForecast(seen)::after)
+                .map(state -> state.equals(seen) ? this : new Advisor(planner.withoutClusterReads(), state));
+    }
+
+    /// Checks what follows the first work on pods in the state that this leaves behind. If that is unknown, only the
+    /// work by hand stays, and the next diagnosis names the command.
+    private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> visited) {
+        var work = cures.stream().map(this::printStopIfRefused).toList();
+        var end = (int) work.stream()
+                        .takeWhile(cure -> cure.podEffect().isEmpty())
+                        .count()
+                + 1;
+        var then =
+                work.stream().skip(end).takeWhile(cure -> !isAlternative(cure)).toList();
+        if (then.isEmpty()) {
+            return keepAcceptedCures(cures, visited);
+        }
+        var first = keepAcceptedCures(work.subList(0, end), visited);
+        var checked = !first.contains(work.get(end - 1))
+                ? List.<Cure>of()
+                : after(work.get(end - 1))
+                        .map(next -> next.keepWorkingCures(then, visited))
+                        .orElseGet(() ->
+                                then.stream().filter(cure -> !asksForPlan(cure)).toList());
+        var others = keepWorkingCures(work.subList(end + then.size(), work.size()), visited);
+        return Stream.of(first, checked, others).flatMap(List::stream).toList();
+    }
+
+    private static boolean isAlternative(Cure cure) {
+        return cure instanceof Cure.Command command && command.turn() == Cure.Turn.INSTEAD;
+    }
+
+    private boolean asksForPlan(Cure cure) {
+        return cure.spelledOut().stream()
+                .anyMatch(one -> one instanceof Cure.Command command
+                        && plan(command.request()).isPresent());
     }
 
     /// Leaves out the work by hand that these lines have done.
@@ -187,7 +232,7 @@ public final class Advisor {
     /// Returns the accepted cures. If there are none, it returns what the refusal of the first asks for.
     ///
     /// `visited` are the commands whose refusals have led here. Two refusals may point at each other.
-    private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> visited) {
+    private List<Cure> keepAcceptedCures(List<Cure> cures, Set<BotCommand> visited) {
         var accepted = dropUnwanted(this::isRefused, cures, visited);
         if (!accepted.isEmpty()) {
             return Stream.concat(
@@ -215,7 +260,7 @@ public final class Advisor {
                 .orElse(List.of());
     }
 
-    /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,
+    /// Leaves out each unwanted command, and what was to follow it. A command that follows work on a host stays,
     /// because no observation from before that work can judge it.
     private List<Cure> dropUnwanted(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> visited) {
         var kept = new ArrayList<Cure>();
@@ -276,10 +321,22 @@ public final class Advisor {
         }
         if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN
                 && cures.stream().allMatch(cure -> cure instanceof Cure.ByHand || cure.isStop())) {
-            cures.add(refused.afterwards());
+            cures.addAll(repeatAfter(cures, refused));
         }
         return prependText((refusal.why() + " " + remedy.caution()).strip() + " ", cures);
     }
+
+    /// Returns the refused command for when the work is done. In a StatefulSet, it must be foreseen to work then.
+    private List<Cure> repeatAfter(List<Cure> work, Cure.Command refused) {
+if (work.stream().allMatch(cure -> cure.podEffect().isEmpty())) {
+            return List.of(refused.afterwards());
+        }
+        var next = Optional.of(this);
+        for (var cure : work) {
+            next = next.flatMap(advisor -> advisor.after(cure));
+        }
+        return next.isEmpty() || next.get().leadsNowhere(refused) ? List.of() : List.of(refused.afterwards());
+}
 
     /// Work by hand may not apply, as when a host does not come back. So a remedy keeps one way that does without it.
     private List<Cure> findAlternative(Remedy remedy, Set<BotCommand> visited) {

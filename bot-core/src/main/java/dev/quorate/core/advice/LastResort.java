@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.pod.AbsentPodCures;
+import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.util.List;
@@ -60,7 +60,7 @@ record LastResort(Advisor advisor, ClusterState seen) {
 
     private Cure adviseWorkByHand() {
         if (ObservedPod.all(seen).findAny().isPresent()) {
-            return RebuildObstacles.WORK_BY_HAND;
+            return new NewStatefulSet(seen).advise();
         }
         var down = seen.addresses().stream()
                 .filter(host -> !seen.isServingAt(host))

@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /// What the bot remembers of where a cluster's data was.
 ///
-/// - `folders`: for each host, the folder from which its member last served while no loss was open
+/// - `folders`: for each host, the folder from which its member last served while no loss was open. For a pod it
+///   is [PodFacts#findDataPlace()]
 /// - `gap`: the time in which the cluster served other data, until earlier data came back. The cluster
 ///   lacks the writes of that time
 /// - `newId`: the time between the last sighting under the earlier id and the first under one that no plan has made

@@ -181,6 +181,10 @@ public sealed interface HostView {
             return copyWith(new Unit(other), data, tools, symptoms);
         }
 
+        public Facts with(PodFacts other) {
+            return copyWith(new Pod(other), data, tools, symptoms);
+        }
+
         public Facts with(DataDirectory other) {
             return copyWith(owner, Optional.of(other), tools, symptoms);
         }

@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// What Kubernetes says about one member's pod. Free text is without secrets and control characters. A name of an
 /// object or a container, and a UID, is a valid name of Kubernetes, and so is safe in a shell.
@@ -76,6 +77,44 @@ public record PodFacts(
                 otherRepair,
                 configMapDigest,
                 unreadConfigMaps);
+    }
+
+    public PodFacts with(StatefulSetFacts other) {
+        return copyWith(other, template, status);
+    }
+
+    public PodFacts with(PodTemplate other) {
+        return copyWith(set, other, status);
+    }
+
+    /// Supposes that the pod is not ready, and that etcd's container has changed its state like this.
+    public PodFacts asUnready(UnaryOperator<State> change) {
+        var unready = status.map(real -> new Status(
+                real.uid(),
+                real.node(),
+                real.revision(),
+                real.created(),
+                real.deleted(),
+                real.unschedulable(),
+                false,
+                false,
+                change.apply(real.state()),
+                real.lastExit(),
+                real.restarts()));
+        return copyWith(set, template, unready);
+    }
+
+    private PodFacts copyWith(StatefulSetFacts set, PodTemplate template, Optional<Status> status) {
+        return new PodFacts(
+                name, ordinal, set, template, status, claim, events, unread, repair, configMapDigest, unreadConfigMaps);
+    }
+
+    /// Returns what a later pod needs to find this one's data, as kubectl names it: the node of a `hostPath`, or else
+    /// the PersistentVolume.
+    public Optional<String> findDataPlace() {
+        return template.storage().isOnHostPath()
+                ? status.flatMap(Status::node).map("node/"::concat)
+                : claim.flatMap(Claim::volume).map("pv/"::concat);
     }
 
     /// The one answer to "would the next pod find this pod's data?". A claim without a volume has no data to lose.

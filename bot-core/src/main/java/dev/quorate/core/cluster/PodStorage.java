@@ -34,6 +34,11 @@ public enum PodStorage {
         return this == CLAIM || this == UNCHECKED_CLAIM;
     }
 
+    /// Whether each node has a folder of its own for the data.
+    boolean isOnHostPath() {
+        return this == HOST_PATH || this == PINNED_HOST_PATH || this == CLAIM_ON_HOST_PATH;
+    }
+
     /// Returns what follows "the data of etcd-0" in a sentence.
     public String describe() {
         return predicate;

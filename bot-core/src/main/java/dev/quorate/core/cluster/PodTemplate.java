@@ -148,6 +148,21 @@ public record PodTemplate(
                 other);
     }
 
+    public PodTemplate withImage(String other) {
+        return new PodTemplate(
+                container,
+                other,
+                command,
+                environment,
+                memoryLimit,
+                liveness,
+                preStop,
+                dataVolume,
+                probes,
+                mounts,
+                storage);
+    }
+
     public PodTemplate with(Optional<Volume> volume) {
         return new PodTemplate(
                 container, image, command, environment, memoryLimit, liveness, preStop, volume, probes, mounts);

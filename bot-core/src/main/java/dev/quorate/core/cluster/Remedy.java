@@ -53,6 +53,10 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
         return new Remedy(Use.INSTEAD, "", cures);
     }
 
+    public static Remedy of(Cure cure) {
+        return of(List.of(cure));
+    }
+
     public static Remedy byHand(String words) {
         return of(List.of(new Cure.ByHand(words)));
     }
@@ -197,8 +201,10 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
         if (use != Use.BEFORE_ASKING_AGAIN) {
             return cures;
         }
-        return cures.size() == 1 && cures.getFirst() instanceof Cure.ByHand(var words, var lines) && lines.isEmpty()
-                ? List.of(new Cure.ByHand(words + " " + ASK_AGAIN))
+        return cures.size() == 1
+                        && cures.getFirst() instanceof Cure.ByHand(var words, var lines, var effect)
+                        && lines.isEmpty()
+                ? List.of(new Cure.ByHand(words + " " + ASK_AGAIN, lines, effect))
                 : thenByHand(ASK_AGAIN).cures();
     }
 

@@ -36,4 +36,31 @@ public record StatefulSetFacts(
         return "kubectl " + quoted.map(one -> "--context " + one + " ").orElse("") + "-n " + name.namespace() + " "
                 + arguments;
     }
+
+    public StatefulSetFacts withPartition(int lowest) {
+        return copyWith(isOrdered, Optional.of(lowest), publishesUnready);
+    }
+
+    public StatefulSetFacts asParallel() {
+        return copyWith(false, partition, publishesUnready);
+    }
+
+    public StatefulSetFacts publishingUnready() {
+        return copyWith(isOrdered, partition, Optional.of(true));
+    }
+
+    private StatefulSetFacts copyWith(boolean isOrdered, Optional<Integer> partition, Optional<Boolean> publishes) {
+        return new StatefulSetFacts(
+                name,
+                context,
+                firstOrdinal,
+                replicas,
+                owner,
+                isOrdered,
+                partition,
+                currentRevision,
+                updateRevision,
+                service,
+                publishes);
+    }
 }

@@ -33,8 +33,8 @@ public record StopAdvice(Address host, ClusterState seen) {
     public List<Cure> before(String why, String work, List<String> lines) {
         var inPod = inHelper(lines);
         if (inPod.isPresent()) {
-            return List.of(new Cure.ByHand(
-                    (why + " Keep the pod held, and " + work.replaceFirst("\\.$", ":")).strip(), inPod.get()));
+            var words = why + " Keep the pod held, and " + work.replaceFirst("\\.$", ":");
+            return List.of(PodWork.MOVE_DATA.on(List.of()).advise(words.strip(), inPod.get()));
         }
         var stop = unlessStopped((why + " First stop etcd on " + host + ".").strip());
         return stop.isEmpty()

@@ -7,6 +7,7 @@ import dev.quorate.core.detect.host.UnreachableHostDetector;
 import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.loss.SplitClusterDetector;
 import dev.quorate.core.detect.members.MemberListDetector;
+import dev.quorate.core.detect.pod.AddedPodsDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.EmptyStartCause;
 import dev.quorate.core.finding.Code;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 /// The order of advice. Findings are sorted by their [Priority], and [#findFirstToCure] picks the one to act on.
 public final class AdviceOrder {
     private static final List<Code> DATA_AT_STAKE = List.of(
+            AddedPodsDetector.CODE,
             EmptyStartCause.VOTES_EMPTY,
             DataLossDetector.DATA_AHEAD,
             DataLossDetector.REVISION_WENT_BACK,

@@ -79,6 +79,7 @@ import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.detect.members.UnstartedMemberDetector;
 import dev.quorate.core.detect.members.VersionDetector;
+import dev.quorate.core.detect.pod.AddedPodsDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.start.RepairLeftoverDetector;
@@ -118,6 +119,7 @@ public final class Detectors {
                 new UnreachableHostDetector(),
                 new DownMemberDetector(causesOfDownMembers()),
                 new ServingMemberDetector(),
+                new AddedPodsDetector(),
                 new DownPodDetector(),
                 new PodRiskDetector(),
                 new ReadyNotificationCause.WhileUpDetector(),

@@ -2,7 +2,9 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.PodWork;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,6 +17,11 @@ public sealed interface Cure {
 
     List<String> lines();
 
+    /// What it does to a StatefulSet, if it is such work by hand. That is not stored.
+    default Optional<PodWork.Effect> podEffect() {
+        return Optional.empty();
+    }
+
     /// This cure as commands and work by hand only, for whoever shows one cure after the other.
     default List<Cure> spelledOut() {
         return List.of(this);
@@ -25,7 +32,7 @@ public sealed interface Cure {
         var longer = (text + words()).strip();
         return switch (this) {
             case Command(_, var request, var turn) -> new Command(longer, request, turn);
-            case ByHand(_, var lines) -> new ByHand(longer, lines);
+            case ByHand(_, var lines, var effect) -> new ByHand(longer, lines, effect);
             case Choice(_, var yes, var no) -> new Choice(longer, yes, no);
         };
     }
@@ -105,9 +112,13 @@ public sealed interface Cure {
     }
 
     /// What the bot must not do itself. `words` say where; `lines` can be pasted there as root, and may be none.
-    record ByHand(String words, List<String> lines) implements Cure {
+    record ByHand(String words, List<String> lines, Optional<PodWork.Effect> podEffect) implements Cure {
         public ByHand {
             lines = List.copyOf(lines);
+        }
+
+        public ByHand(String words, List<String> lines) {
+            this(words, lines, Optional.empty());
         }
 
         public ByHand(String words, String... lines) {

@@ -123,7 +123,7 @@ public record PodNameShortener(PodNames names) {
         return switch (cure) {
             case Cure.Command(_, BotCommand(var verb, var object, var clause), var turn) ->
                 new Cure.Command(words, new BotCommand(verb, names.shorten(object), names.shorten(clause)), turn);
-            case Cure.ByHand(_, var lines) -> new Cure.ByHand(words, lines);
+            case Cure.ByHand(_, var lines, var effect) -> new Cure.ByHand(words, lines, effect);
             case Cure.Choice(_, var yes, var no) -> new Cure.Choice(words, shortenCures(yes), shortenCures(no));
         };
     }

@@ -57,8 +57,7 @@ public interface Runbook {
 
     /// What to do in a StatefulSet if this request gets no plan. `seen` has every pod, and no operator manages them.
     default Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return Remedy.byHand(
-                "Its size, its version and its certificates belong to its chart or manifest. Make this change there.");
+        return Remedy.diagnose();
     }
 
     Planned plan(Ask ask, ClusterState seen);

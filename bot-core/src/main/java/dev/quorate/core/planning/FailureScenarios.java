@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredMembers;
@@ -165,40 +164,11 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         var owner = host.facts().owner();
         var stopped = switch (owner) {
             case HostView.Unit(var unit) -> new HostView.Unit(asStopped(unit));
-            case HostView.Pod(var pod) -> new HostView.Pod(asUnready(pod));
+            case HostView.Pod(var pod) ->
+                new HostView.Pod(pod.isReady() ? pod.asUnready(UnaryOperator.identity()) : pod);
             default -> owner;
         };
         return with(host, stopped, host.data().map(data));
-    }
-
-    private static PodFacts asUnready(PodFacts pod) {
-        var status = pod.status()
-                .map(real -> new PodFacts.Status(
-                        real.uid(),
-                        real.node(),
-                        real.revision(),
-                        real.created(),
-                        real.deleted(),
-                        real.unschedulable(),
-                        false,
-                        false,
-                        real.state(),
-                        real.lastExit(),
-                        real.restarts()));
-        return !pod.isReady()
-                ? pod
-                : new PodFacts(
-                        pod.name(),
-                        pod.ordinal(),
-                        pod.set(),
-                        pod.template(),
-                        status,
-                        pod.claim(),
-                        pod.events(),
-                        pod.unread(),
-                        pod.repair(),
-                        pod.configMapDigest(),
-                        pod.unreadConfigMaps());
     }
 
     private static HostView.Reached with(

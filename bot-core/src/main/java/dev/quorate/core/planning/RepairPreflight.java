@@ -179,7 +179,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
     }
 
     /// A refusal tells somebody in an outage what to do now. For pods, this takes it apart into what can be cured in
-    /// advance. The lines of such a cure after its first are commands.
+    /// advance. The lines of such a cure after its first are commands. It is empty for an incurable obstacle.
     private static List<Readiness.Obstacle> listObstacles(Scenario scenario, Refusal refusal) {
         var inPods = ObservedPod.all(scenario.state())
                 .filter(pod -> pod.leaveToOperator().isEmpty())
@@ -192,7 +192,8 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
                     case RESTART -> pod.listForRestart().stream();
                 })
                 .map(one -> new Readiness.Obstacle(
-                        one.why(), Remedy.of(one.remedy().cures()).textWithBlocks()))
+                        one.why(),
+                        one.isIncurable() ? "" : Remedy.of(one.remedy().cures()).textWithBlocks()))
                 .toList();
         return inPods.isEmpty()
                 ? List.of(new Readiness.Obstacle(refusal.why(), refusal.remedy().inOneLine()))

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataTrail;
+import dev.quorate.core.cluster.PodFacts;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,6 +87,10 @@ record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, Li
             seen.data(host)
                     .filter(data -> data.wal().isPresent() && seen.isServingAt(host))
                     .ifPresent(data -> known.put(host, data.path()));
+            seen.pod(host)
+                    .filter(_ -> seen.isServingAt(host))
+                    .flatMap(PodFacts::findDataPlace)
+                    .ifPresent(place -> known.put(host, place));
         }
         return new StoredTrail(known, gap, newIds);
     }

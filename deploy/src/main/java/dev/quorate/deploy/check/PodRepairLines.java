@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PreStopHook;
 import dev.quorate.core.plan.Verdict;
@@ -11,6 +12,7 @@ import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
 import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +39,9 @@ record PodRepairLines(ClusterState seen) {
         }
         lines.addAll(describeObstacles(checked.cases()));
         if (checked.health().voters().size() < 3) {
-            // A new size replaces the pods, and only claims give each pod a volume of its own.
-            var hasClaims = pods.stream().allMatch(pod -> pod.facts().storage().isOnClaim());
             lines.add(warn(
                     "`replace member` needs at least three members",
-                    hasClaims
-                            ? "add members in your chart"
-                            : "restore a snapshot into a new StatefulSet of three pods with claims"));
+                    new NewStatefulSet(seen).adviseGrowth().words()));
         }
         if (!checked.health().downVoters().isEmpty()) {
             lines.add(warn(
@@ -110,12 +108,14 @@ record PodRepairLines(ClusterState seen) {
                         : "");
     }
 
-    /// An obstacle fails the check only if the bot has all rights, and so is meant to repair.
+    /// An obstacle fails the check only if the bot has all rights, and so is meant to repair. The incurable
+    /// ones come first.
     private List<CheckLine> describeObstacles(List<ScenarioResult> all) {
         var level = hasRole() && listUnreadConfigMaps().isEmpty() ? CheckLine.Level.FAIL : CheckLine.Level.WARN;
         var cures = new LinkedHashMap<String, String>();
-        all.forEach(
-                one -> one.readiness().obstacles().forEach(found -> cures.putIfAbsent(found.cause(), found.cure())));
+        ScenarioResult.combine(all).obstacles().stream()
+                .sorted(Comparator.comparing(found -> !found.cure().isEmpty()))
+                .forEach(found -> cures.putIfAbsent(found.cause(), found.cure()));
         var lines = new ArrayList<CheckLine>();
         cures.forEach((cause, cure) -> {
             var blocked = all.stream()
@@ -127,7 +127,9 @@ record PodRepairLines(ClusterState seen) {
             lines.add(new CheckLine(
                     level,
                     withPrefix(Amounts.list(blocked) + " would not work. " + cause),
-                    cure.lines().findFirst().orElse("change that in your chart while the cluster is healthy"),
+                    cure.lines()
+                            .findFirst()
+                            .orElse("only a new StatefulSet cures that" + (lines.isEmpty() ? ". " + new NewStatefulSet(seen).advise().words() : "")),
                     List.of(),
                     cure.lines().skip(1).toList()));
         });

@@ -58,16 +58,14 @@ final class PodRepairLinesTest {
     }
 
     @Test
-    void it_names_all_obstacles_at_once_and_each_only_once() throws InterruptedException {
+    void it_names_all_obstacles_at_once_and_the_incurable_first() throws InterruptedException {
         addObstacles(cluster.allowRepairs());
 
         assertThat(check(cluster).stream().filter(line -> line.startsWith("fail")))
-                .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line)
-                                .contains(
-                                        ": `recover cluster`, `restore cluster` and `restart members`", "preStop hook"),
-                        line -> assertThat(line)
-                                .contains("`replace member`, `recover cluster`", "`restart members`", "wal-dir"),
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("`replace member`, `recover cluster`", "wal-dir that the next pod", "quorate init"),
+                        line -> assertThat(line).contains("`restart members`", "wal-dir is not").endsWith("only a new StatefulSet cures that"),
+                        line -> assertThat(line).contains(": `recover cluster`, `restore cluster` and `restart members`", "preStop hook"),
                         line -> assertThat(line)
                                 .contains(": `replace member`", "`restore cluster` would not", "OrderedReady")
                                 .containsPattern("\\n +q_kubectl delete statefulset"),
@@ -125,9 +123,8 @@ final class PodRepairLinesTest {
     }
 
     @Test
-    void only_a_lone_pod_with_a_claim_is_told_to_grow_through_its_chart() throws InterruptedException {
-        assertThat(check(cluster.scaleToOne())).anyMatch(line -> line.contains("add members in your chart"));
-        assertThat(check(cluster.useEmptyDir())).noneMatch(line -> line.contains("add members in your chart"));
+    void a_lone_pod_is_told_not_to_grow_through_its_chart() throws InterruptedException {
+        assertThat(check(cluster.scaleToOne())).anyMatch(line -> line.contains("Do not raise the number of replicas") && line.contains("new StatefulSet"));
     }
 
     private static void addObstacles(RecordedCluster cluster) {

@@ -24,7 +24,11 @@ record Answer(String text, List<Finding> findings, List<String> shell) {
     }
 
     private static List<String> listShellLines(Stream<Cure> cures) {
-        return cures.filter(Cure.ByHand.class::isInstance)
+        var byHand = cures.filter(Cure.ByHand.class::isInstance).toList();
+        assertThat(byHand)
+                .as("commands that PodWork does not list")
+                .noneMatch(cure -> cure.podEffect().isEmpty() && String.join(" ", cure.lines()).contains("kubectl"));
+        return byHand.stream()
                 .flatMap(cure -> cure.lines().stream())
                 .toList();
     }

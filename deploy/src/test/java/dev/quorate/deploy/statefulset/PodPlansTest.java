@@ -118,7 +118,7 @@ final class PodPlansTest {
         return Stream.of(
                 obstacle(
                         "preStop hook removes a member",
-                        "take that hook out",
+                        "Taking the hook out would run it",
                         cluster -> setHook(cluster, "sh", "-c", "etcdctl member remove $(member_hash)")),
                 obstacle(
                         "cannot tell whether it removes",
@@ -263,7 +263,7 @@ final class PodPlansTest {
 
     @Test
     void leavesTheCertificatesToTheChart() {
-        assertThat(refusalText(repairable("healthy"), "renew certificates")).contains("belong to its chart");
+        assertThat(refusalText(repairable("healthy"), "renew certificates")).contains("Save a snapshot first");
     }
 
     private static RecordedCluster repairable(String fault) {

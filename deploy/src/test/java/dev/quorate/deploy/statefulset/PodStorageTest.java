@@ -26,7 +26,8 @@ final class PodStorageTest {
     private static final String NOT_DURABLE = "pod-data-not-durable";
     private static final String HOST_PATH = "hostPath:{path:'/srv/etcd'}";
     private static final String VOLUME = "/api/v1/persistentvolumes/disk-2";
-    private static final String ON_NODE =
+    private static final String BY_LABEL = ", nodeAffinity:{required:{nodeSelectorTerms:[{matchExpressions:[{operator:'In', key:";
+private static final String ON_NODE =
             "{matchExpressions:[{key:'kubernetes.io/hostname', operator:'In', values:['node2']}]}";
 
     private final RecordedCluster cluster = new RecordedCluster("healthy");
@@ -93,11 +94,46 @@ final class PodStorageTest {
             value = {
                 "csi:{driver:'disks'} | CLAIM",
                 HOST_PATH + " | CLAIM_ON_HOST_PATH",
-                HOST_PATH + ", nodeAffinity:{required:{nodeSelectorTerms:[" + ON_NODE + "]}} | CLAIM"
+                HOST_PATH + ", nodeAffinity:{required:{nodeSelectorTerms:[" + ON_NODE + "]}} | CLAIM",
+                HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a']}]}]}} | CLAIM",
+                HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a', 'b']}]}]}} | UNKNOWN_KIND",
+                HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKNOWN_KIND"
             })
     void looksAtTheVolumeBehindAClaim(String spec, PodStorage expected) {
         cluster.api.replace(VOLUME, parse("spec:{" + spec + "}").toString());
         assertStorage(expected);
+    }
+
+    @Test
+    void saysThatTyingAVolumeCannotBeUndone() {
+        cluster.api.replace(VOLUME, parse("spec:{" + HOST_PATH + "}").toString());
+
+        assertThat(cluster.diagnose().text()).containsSubsequence("cannot be undone", "patch pv disk-2");
+    }
+
+    @Test
+    void leadsAPodThatHasMovedBackToTheNodeWithItsData() {
+        mount(cluster, HOST_PATH, "/var/lib/etcd/data").scaleToOne().loseWrites().rememberPlace("etcd-0", "node/node3");
+
+        var answer = cluster.diagnose();
+
+        assertThat(answer.finding("revision-went-back").plainCures().get(1).lines()).singleElement().asString().contains("[\"node3\"]", "delete pod etcd-0");
+        assertThat(answer.script()).doesNotContain("node1");
+    }
+
+    @Test
+    void tiesAPodToNoNodeWhileItsDataIsMissingAndNoEarlierNodeIsKnown() {
+        mount(cluster, HOST_PATH, "/var/lib/etcd/data").scaleToOne().loseWrites();
+
+        assertThat(cluster.diagnose().script()).doesNotContain("patch statefulset");
+    }
+
+    @Test
+    void asksForTheEarlierVolumeBeforeAnyRestore() {
+        cluster.scaleToOne().loseWrites().rememberPlace("etcd-0", "pv/old");
+
+        assertThat(cluster.diagnose().text()).containsSubsequence("kubectl get pv/old", "If so:", "patch pv old", "If not:");
+        assertThat(cluster.rememberPlace("etcd-0", "pv/disk-1").diagnose().script()).doesNotContain("patch pv");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.cluster.DataTrail;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ChangeLogState;
@@ -52,7 +54,8 @@ public final class RecordedCluster {
     private final SettableClock clock;
     private List<String> pods = ScriptedEtcd.PODS;
     private Optional<Sighting> before = Optional.empty();
-    private Optional<RepairAccess> repairs = Optional.empty();
+    private DataTrail trail = DataTrail.NONE;
+private Optional<RepairAccess> repairs = Optional.empty();
     private ChangeLogState changeLog = ChangeLogState.OFF;
 
     /// It takes only dry runs and reviews, and has the scripts.
@@ -205,6 +208,12 @@ public final class RecordedCluster {
         return this;
     }
 
+    /// The bot has last seen this pod serve from that node or volume.
+    RecordedCluster rememberPlace(String pod, String place) {
+        trail = new DataTrail(Map.of(RecordedKubernetes.addressOf(pod), place), Optional.empty(), Optional.empty());
+        return this;
+    }
+
     Answer diagnose() {
         return check(Answer.of(ask("diagnose", Optional.empty())));
     }
@@ -245,12 +254,15 @@ public final class RecordedCluster {
 
     /// Returns a refusal as it is posted, after the advisor has checked its commands.
     Answer adviseAfter(String command) {
-        var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
-        var advisor = new Advisor(planner, observe());
+        var advisor = new Advisor(createPlanner(), observe());
         return Answer.of(advisor.addNextStep((Refusal) plan(command), advisor.advise()));
     }
 
-    private static Answer check(Answer answer) {
+    Planner createPlanner() {
+return new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
+}
+
+private static Answer check(Answer answer) {
         checkWords(answer.text() + answer.script());
         if (!answer.shell().isEmpty()) {
             Bash.checkSyntax(answer.script());
@@ -281,7 +293,7 @@ public final class RecordedCluster {
                             reader,
                             new Purpose.ForAnswer(
                                     List.of(),
-                                    seen -> seen.with(before)
+                                    seen -> seen.with(before).with(seen.lineage().with(trail))
                                             .with(seen.schedule().with(changeLog))),
                             details);
         } catch (InterruptedException e) {

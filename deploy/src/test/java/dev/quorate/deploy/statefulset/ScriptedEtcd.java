@@ -51,6 +51,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private List<Snapshot> snapshots = List.of();
     private Vitals vitals = Vitals.NONE;
     private String divergent = "";
+private Version version = new Version(3, 6, 17);
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -93,6 +94,14 @@ final class ScriptedEtcd implements SnapshotReader {
         members.put(pod, new Member(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
     }
 
+    void listAt(String pod, String peerHost) {
+        members.put(pod, new Member(idOf(pod), pod, List.of(new Url("https", peerHost, 2380)), List.of(endpointOf(pod)), false));
+    }
+
+    void run(Version release) {
+        version = release;
+    }
+
     /// This member holds other data than the rest.
     void diverge(String pod) {
         divergent = pod;
@@ -127,8 +136,7 @@ final class ScriptedEtcd implements SnapshotReader {
         var isLearner = !voters.contains(pod);
         var status = new EndpointView.Status(
                 CLUSTER,
-                idOf(pod),
-                new Version(3, 6, 17),
+                idOf(pod), version,
                 leader,
                 2,
                 600,

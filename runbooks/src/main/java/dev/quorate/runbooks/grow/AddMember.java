@@ -30,7 +30,7 @@ public final class AddMember extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).replace(ask.target("ADDRESS"));
+        return new PodAdvice(seen).add(ask.target("ADDRESS"));
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class AddMembers extends BuiltInRunbook {
 
     @Override
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
-        return new PodAdvice(seen).replace(ask.target("X"));
+        return new PodAdvice(seen).add(ask.target("X"));
     }
 
     @Override

@@ -4,8 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Target;
@@ -22,8 +24,7 @@ public record PodAdvice(ClusterState seen) {
         var names = ObservedPod.all(seen).map(ObservedPod::name).toList();
         return pod.map(PodRepairs::new)
                 .map(repair)
-                .orElseGet(() -> Remedy.byHand("Name one of the pods " + Amounts.list(names)
-                        + ". To change the size of the cluster, use its chart."));
+                .orElseGet(() -> Remedy.of(PodWork.LOOK.advise("Name one of the pods " + Amounts.list(names) + ".")));
     }
 
     /// Like `forPod`, but advises `command` where that can get a plan.
@@ -35,6 +36,13 @@ public record PodAdvice(ClusterState seen) {
                     ? Remedy.ofCommand(command.apply(pod.host().address()))
                     : byHand.apply(repairs);
         });
+    }
+
+    /// A pod of the StatefulSet can become a member again. A further one cannot.
+    public Remedy add(Target target) {
+        return HostFinder.findMeant(seen, target).isEmpty()
+                ? Remedy.of(new NewStatefulSet(seen).adviseGrowth())
+                : replace(target);
     }
 
     /// A pod becomes a member only by a replacement, on its own name.

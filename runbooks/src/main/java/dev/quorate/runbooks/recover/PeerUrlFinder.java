@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -20,12 +21,16 @@ record PeerUrlFinder(Address host, ClusterState seen) {
     private static final Url ETCD_DEFAULT = new Url("http", "localhost", 2380);
 
     /// The advertised URL comes first, because a recovery also corrects an outdated member list. Names are kept,
-    /// because certificates may allow nothing else.
+    /// because certificates may allow nothing else. A pod keeps its name, so [PodAddress] decides for it.
     Optional<Url> find() {
-        return readUrls(ADVERTISE_FLAG).stream()
-                .filter(PeerUrlFinder::isRoutable)
-                .findFirst()
-                .or(() -> recordedUrls().filter(this::mayLeadHere).findFirst())
+        var pod = seen.pod(host).map(facts -> PodAddress.of(facts, seen));
+        return pod.flatMap(address ->
+                        address.listPeerUrls().filter(this::isListenedFor).findFirst())
+                .or(() -> readUrls(ADVERTISE_FLAG).stream()
+                        .filter(url ->
+                                isRoutable(url) && pod.stream().noneMatch(address -> address.isOwnName(url.host())))
+                        .findFirst())
+                .or(() -> recordedUrls().filter(this::mayLeadHere).filter(url -> seen.hosts().size() == 1 || pod.stream().allMatch(address -> address.isResolvable(url))).findFirst())
                 .or(() -> findDoubtfulUrl().isPresent() ? Optional.empty() : findListenUrl());
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.detect.BlockingFindings;
@@ -38,6 +39,13 @@ public final class RenewCertificates extends BuiltInRunbook {
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL, Detail.RENEWAL_PORTS);
+    }
+
+    @Override
+    public Remedy adviseOnPods(Ask ask, ClusterState seen) {
+        return Remedy.of(PodWork.EDIT_CHART.advise(
+                "Save a snapshot first. Then renew the certificates in their Secret, or through your chart."
+                        + " Keep their authority."));
     }
 
     @Override

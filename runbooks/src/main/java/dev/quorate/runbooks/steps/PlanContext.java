@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -78,7 +79,9 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     /// Returns the peer URL for a new member on this host, with the scheme and the port of the others.
     public Url peerUrlAt(Address address) {
         var like = health.voters().getFirst().peerUrls().getFirst();
-        return new Url(like.scheme(), address.value(), like.port());
+        return ObservedPod.at(address, seen)
+                .map(ObservedPod::peerUrl)
+                .orElseGet(() -> new Url(like.scheme(), address.value(), like.port()));
     }
 
     public Map<Address, String> hostNames() {

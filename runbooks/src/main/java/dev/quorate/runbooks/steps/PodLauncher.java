@@ -16,8 +16,8 @@ import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.pod.JoinSettings;
+import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.detect.pod.PodObstacles;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Action;
@@ -264,9 +264,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         var peerUrl = bootstrap.own().getFirst();
         var settings = new JoinSettings(pod, bootstrap.initialCluster());
         var misfit = settings.findMisfit();
-        if (!now.version().hasLearners()) {
-            misfit = Optional.of("etcd " + now.version() + " has no learners");
-        } else if (settings.replacesScripts() && pod.host().isUp()) {
+        if (settings.replacesScripts() && pod.host().isUp()) {
             // A running member is removed before its pod is held.
             misfit = Optional.of("Bitnami's scripts could delete its data as soon as its member is removed");
         }
@@ -274,9 +272,9 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_INSTALLATION,
                     "I do not change " + pod.name() + " myself, because " + misfit.get() + ".",
-                    settings.findMisfit().isEmpty() && now.version().hasLearners()
+                    settings.findMisfit().isEmpty()
                             ? new PodRepairs(pod).holdBeforeReplacing()
-                            : PodObstacles.FOLLOW_MANUAL);
+                            : new NewStatefulSet(now.seen()).toRemedy());
         }
         var quota = quota();
         var mayOutgrow = RaftLogReplay.estimateForJoiner(address(), now.seen()).canExceedQuota(quota);
@@ -319,7 +317,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         return refusals.refuse(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 "I do not change " + pod.name() + " myself, because " + misfit + ".",
-                new RebuildObstacles(pod.host().seen()).leaveToChart());
+                new RebuildObstacles(pod.host().seen()).leaveToNewSet());
     }
 
     Action startOnce(Url peerUrl, JoinSettings.Changes changes) {

@@ -57,6 +57,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     "turn",
                     Cure.Turn.NEXT,
                     part -> part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class),
+            new FieldDefault("pod effect", Optional.empty(), part -> isComponent(part, Cure.ByHand.class, 2)),
             new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
             new FieldDefault("command", List.of(), part -> isComponent(part, PodAction.StartInPod.class, 7)),
             new FieldDefault(
@@ -132,12 +133,13 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         return values;
     }
 
-    /// The codes of refusals and halts are never written; see [StoredForm].
+    /// The codes of refusals and halts, and the effects of work by hand, are never written; see [StoredForm].
     @Override
     public JsonProperty.@Nullable Access findPropertyAccess(Annotated part) {
         var isCode = part.getRawType() == RefusalCode.class
                 || (part instanceof AnnotatedMember member
-                        && member.getDeclaringClass() == Notice.RunChanged.class
+                        && (member.getDeclaringClass() == Notice.RunChanged.class
+                                || member.getDeclaringClass() == Cure.ByHand.class)
                         && part.getRawType() == Optional.class);
         return isCode ? JsonProperty.Access.WRITE_ONLY : null;
     }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
@@ -116,7 +117,7 @@ public final class KubernetesAccessDetector implements Detector {
                         .distinct()
                         .map(why -> new Clue(seen.at(), why, true))
                         .toList())
-                .curedBy(new Cure.ByHand(
+                .curedBy(PodWork.CONFIGURE_BOT.advise(
                         "Check my Role and the nodes. Kubernetes needs about a minute to notice a lost node:",
                         pods.getFirst().facts().set().kubectl("get nodes")));
     }

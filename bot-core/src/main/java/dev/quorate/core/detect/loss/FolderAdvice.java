@@ -1,22 +1,30 @@
 package dev.quorate.core.detect.loss;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.detect.pod.AbsentPodCures;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.StorageCures;
 import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks whether the data is only in a folder that etcd no longer uses, and says how to give etcd that folder.
+/// Asks whether the data is only in a place that etcd no longer uses, and says how to give etcd that place. It is a
+/// folder of a host, or the node or the volume of a pod.
 record FolderAdvice(ClusterState seen, List<Location.Folder> folders) {
 
     List<Cure> askOrElse(List<Cure> otherwise) {
         var host = folders.getFirst().host();
+        if (seen.pod(host).isPresent()) {
+            return List.of(askAboutPods(otherwise));
+        }
         var paths = folders.stream()
                 .filter(one -> one.host().equals(host))
                 .map(one -> one.path() + "/member")
@@ -36,6 +44,22 @@ record FolderAdvice(ClusterState seen, List<Location.Folder> folders) {
         cures.add(new Cure.Command(
                 "Then I compare that data with the other copies.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS));
         return List.of(RebuildAdvice.ask(question, cures, otherwise));
+    }
+
+    /// etcd starts by itself in a pod that has its data back, so the pods that could overrule it are held first.
+    private Cure askAboutPods(List<Cure> otherwise) {
+        var moves = new ArrayList<String>();
+        var cures = new ArrayList<Cure>();
+        for (var folder : folders) {
+            var pod = ObservedPod.at(folder.host(), seen).orElseThrow();
+            moves.add(pod.name() + " last served the data from " + folder.path() + ".");
+            cures.add(new StorageCures(pod).adviseReturn(folder.path()));
+        }
+        var places = folders.stream().map(Location.Folder::path).toList();
+        var question = String.join(" ", moves) + " Does `kubectl get " + String.join(" ", places) + "` still find "
+                + Amounts.plural(places.size(), "it", "any of them") + "?";
+        var isAlone = seen.addresses().size() == 1;
+        return RebuildAdvice.ask(question, isAlone ? cures : new AbsentPodCures(seen).afterHolds(cures), otherwise);
     }
 
     private String describeChange(Address host) {

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
@@ -273,12 +274,14 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         }
         var path = seen().data(host).orElseThrow().path();
         var copy = List.of("cp -n " + path + "/member/snap/db " + path + "/db.salvaged");
+        var inPod = new StopAdvice(host, seen()).inHelper(copy);
         return List.of(new Cure.ByHand(
                 "The database on " + host + " can still be read, and is newer than any snapshot: it is at revision "
                         + seen().database(host).orElseThrow().revision()
                         + ". Copy it first. You can restore that copy with `etcdutl snapshot restore"
                         + " --skip-hash-check`.",
-                new StopAdvice(host, seen()).inHelper(copy).orElse(copy)));
+                inPod.orElse(copy),
+                inPod.map(_ -> PodWork.MOVE_DATA.on(List.of()))));
     }
 
     /// Beside a cluster that serves, an approval may come too late, so the holds are first.

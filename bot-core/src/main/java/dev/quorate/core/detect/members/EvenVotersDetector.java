@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -47,13 +48,10 @@ public final class EvenVotersDetector implements Detector {
                         + " members it tolerates no more failures than with " + (voters - 1) + ".")
                 .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                 .meaning(risk)
-                .curedBy(adviseAdding(seen)));
+                .curedBy(KubernetesAccessDetector.isStatefulSet(seen) ? List.of() : List.of(adviseAdding(seen))));
     }
 
     private static Cure adviseAdding(ClusterState seen) {
-        if (seen.hosts().stream().anyMatch(host -> host.pod().isPresent())) {
-            return new Cure.ByHand("Make every pod a member, or change the size of the cluster with its chart.");
-        }
         for (var host : Spares.in(seen)) {
             var name = seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid);
             if (name.isPresent()) {

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.util.Comparator;
@@ -34,8 +35,8 @@ public record AbsentPodCures(ClusterState seen) {
                                 .isPresent())
                 .toList();
         if (!starting.isEmpty()) {
-            return afterHolds(
-                    List.of(new Cure.ByHand("Kubernetes is replacing " + listNames(starting) + ". Wait a minute.")));
+            return afterHolds(List.of(
+                    PodWork.LOOK.advise("Kubernetes is replacing " + listNames(starting) + ". Wait a minute.")));
         }
         if (otherwise.isEmpty()) {
             return afterHolds(adviseBringBack(absent.getFirst()));
@@ -65,7 +66,7 @@ public record AbsentPodCures(ClusterState seen) {
 
     /// etcd starts by itself in a pod that is back, so the pods that could outvote or overwrite its data are held
     /// first.
-    List<Cure> afterHolds(List<Cure> cures) {
+    public List<Cure> afterHolds(List<Cure> cures) {
         var holds = ObservedPod.all(seen)
                 .filter(pod -> pod.facts().liveUid().isPresent()
                         && !pod.isHeld()

@@ -3,9 +3,11 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Cure;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +25,7 @@ public record EmptyPodHolds(ClusterState seen) {
         var empty = listEmptyPods();
         var free = empty.stream()
                 .filter(pod -> !pod.isHeld() || pod.isLosingClaim())
+                .filter(pod -> hasItsNewPod(pod) || canAppear(pod, empty))
                 .sorted(Comparator.comparing(pod -> !hasItsNewPod(pod)))
                 .toList();
         var isPlanRunning = seen.exam()
@@ -36,21 +39,25 @@ public record EmptyPodHolds(ClusterState seen) {
             return Optional.empty();
         }
         var survivors = ObservedPod.all(seen)
-                .filter(pod -> !empty.contains(pod))
-                .flatMap(pod -> pod.holdAgainstLeader().stream())
-                .flatMap(hold -> hold.lines().stream())
+                .filter(pod -> !empty.contains(pod) && pod.holdAgainstLeader().isPresent())
                 .toList();
         var lines = Stream.of(
                 free.stream().flatMap(EmptyPodHolds::keepOldVolume),
-                survivors.stream(),
+                survivors.stream().map(EmptyPodHolds::hold),
                 free.stream().map(EmptyPodHolds::hold));
-        return Optional.of(new Cure.ByHand(
-                describe(free) + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
-                        + " Run this now. It keeps etcd stopped in these pods, and deletes nothing:",
-                lines.flatMap(some -> some).toList()));
+        var names = Stream.concat(survivors.stream(), free.stream()).map(ObservedPod::name);
+        return Optional.of(PodWork.HOLD
+                .on(names.toList())
+                .advise(
+                        describe(free)
+                                + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
+                                + " Run this now. It keeps etcd stopped in these pods, and deletes nothing:",
+                        lines.flatMap(some -> some).toList()));
     }
 
-    /// Beside a quorum, the holds cause an outage. That is worth it only if another pod may have the lost data.
+    /// Beside a quorum, the holds cause an outage. That is worth it only if the lost data can come back: from another
+    /// pod,
+    /// an earlier volume or a restore.
     private List<ObservedPod> listEmptyPods() {
         var pods = ObservedPod.all(seen).filter(DownPodDetector::isMeantToRun).toList();
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
@@ -61,7 +68,18 @@ public record EmptyPodHolds(ClusterState seen) {
         var serving = pods.stream().filter(pod -> pod.host().isUp()).toList();
         var hasSurvivor =
                 pods.stream().anyMatch(pod -> pod.isLeftOutOfLoss() && !pod.hasNewClaim() && !pod.isReportedEmpty());
-        return hasSurvivor && serving.stream().allMatch(ObservedPod::hasNewClaim) ? serving : List.of();
+        return serving.stream().allMatch(ObservedPod::hasNewClaim) && (hasSurvivor || canUndoLoss())
+                ? serving
+                : List.of();
+    }
+
+    private boolean canUndoLoss() {
+        return seen.lineage().continuity().openBreak().isPresent()
+                && (seen.catalog()
+                                .undamaged()
+                                .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST)
+                        || ObservedPod.all(seen)
+                                .anyMatch(pod -> pod.findEarlierPlace().isPresent()));
     }
 
     /// After a restore, empty pods come back with the first id of the cluster.
@@ -84,6 +102,17 @@ public record EmptyPodHolds(ClusterState seen) {
                         + " without the cluster's data, and the repair will discard what clients write there."
                 : " can start an empty cluster at any moment.";
         return names + why;
+    }
+
+    /// With the policy OrderedReady, Kubernetes makes no pod behind one that is held or not ready.
+    private boolean canAppear(ObservedPod pod, List<ObservedPod> empty) {
+        return pod.facts().ordinal() < pod.set().endOrdinal()
+                && !(pod.set().isOrdered()
+                        && ObservedPod.all(seen)
+                                .filter(other ->
+                                        other.facts().ordinal() < pod.facts().ordinal())
+                                .anyMatch(other ->
+                                        empty.contains(other) || !other.facts().isReady()));
     }
 
     private static boolean hasItsNewPod(ObservedPod pod) {

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.StartScript;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -36,13 +37,15 @@ final class HangingScriptCause implements PodCause {
             return Optional.empty();
         }
         var read = pod.kubectl(
+                PodWork.LOOK,
                 "The script keeps what etcd has logged in a temporary file:",
                 "exec " + pod.name() + " -c " + pod.template().container() + " -- sh -c 'cat /tmp/tmp.*'");
         var choice = new Cure.Choice(
                 "Does it end with a panic, with damaged data, or with \"has already been bootstrapped\"?",
                 List.of(new Cure.Command(
                         "Replace the member. It gets its data from the others.", BotCommand.replace(host.address()))),
-                List.of(new Cure.ByHand("Repair what its last line names. A new member would fail in the same way.")));
+                List.of(PodWork.REPAIR_OUTSIDE.advise(
+                        "Repair what its last line names. A new member would fail in the same way.")));
         return new StartScript(pod.facts(), host.logLines())
                 .findLastLineBeforeHang(pod.seen().at())
                 .map(line -> pod.toFinding(CODE, "etcd is down in " + pod.name() + ", and its start script hangs.")

@@ -53,7 +53,6 @@ final class KilledPodCause implements PodCause {
                                 + limit.map(amount -> " Its limit is " + amount.group() + ".")
                                         .orElse("")))
                 .meaning("A new member would need as much memory. Large reads and a large database use the most.")
-                .curedBy(raise.orElseGet(() -> new StorageCures(pod)
-                        .guardRollout(pod.describe("Give etcd more memory, or free some on its node:"))));
+                .curedBy(raise.orElseGet(() -> pod.repairOutside("Free memory on its node, which this shows:")));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Cure;
@@ -23,7 +24,14 @@ import java.util.stream.Collectors;
 final class KubectlScript {
     /// A function that repeats a command for ten minutes, and shows its last failure.
     private static final String RETRY =
-            "q_retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; \"$@\"; }";
+            "q_retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; echo \"Ten minutes"
+                    + " were not enough for $1 ${2-}:\"; \"$@\"; }";
+
+    /// Some commands fail without a word, so the script names the last one. bash has it before its variables are filled
+    /// in, so it shows no password.
+    private static final String REPORT_FAILURE =
+            "trap 'q_end=$?; [ $q_end = 0 ] || echo \"NOT done: status $q_end from ${BASH_COMMAND:-the last"
+                    + " command}\"' EXIT";
 
     private final ObservedPod pod;
     private final List<String> lines = new ArrayList<>();
@@ -33,9 +41,15 @@ final class KubectlScript {
     KubectlScript(ObservedPod pod) {
         this.pod = pod;
         add("( set -eo pipefail", "q_kubectl() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
-        add("[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
-                + " ] || { echo 'This is another pod or cluster. Check your context, and ask diagnose again.';"
-                + " exit 1; }");
+        add(REPORT_FAILURE);
+        require(
+                "[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod) + " ]",
+                "This is another pod or cluster. Check your context, and ask diagnose again.");
+    }
+
+    /// Ends the script with these sentences unless the test succeeds.
+    KubectlScript require(String test, String otherwise) {
+        return add(test + " || { echo " + ShellWords.quote(otherwise) + "; exit 1; }");
     }
 
     KubectlScript add(String... more) {
@@ -64,24 +78,25 @@ final class KubectlScript {
     }
 
     /// Lets a rolling update replace the pods from this ordinal up.
-    private KubectlScript rollFrom(int ordinal) {
+    KubectlScript rollFrom(int ordinal) {
         return patchStrategy("{\"type\":\"RollingUpdate\",\"rollingUpdate\":{\"partition\":"
                 + (ordinal - pod.set().firstOrdinal()) + "}}");
     }
 
     /// `words` are whole sentences.
-    Cure toCure(String words) {
+    Cure toCure(PodWork work, String words) {
         add("echo Done )");
-        return new Cure.ByHand(words + " Paste all of these lines into bash or zsh at once:", lines);
+        return work.on(List.of(pod.name()))
+                .advise(words + " Paste all of these lines into bash or zsh at once:", lines);
     }
 
     static Cure changeTemplate(ObservedPod pod, String words, String arguments) {
-        return new StorageCures(pod).guardRollout(rollOut(pod, words, arguments));
+        return new StorageCures(pod).guardRollout(rollOut(pod, PodWork.CHANGE_TEMPLATE, words, arguments));
     }
 
     /// Goes back to the template of `older`. If the newer one has moved the data, that is the way back to it.
     static Cure restoreTemplate(ObservedPod pod, ObservedPod older, String arguments) {
-        var undo = rollOut(pod, "Go back to the template that works.", arguments);
+        var undo = rollOut(pod, PodWork.UNDO_ROLLOUT, "Go back to the template that works.", arguments);
         return older.facts().storage() == PodStorage.ELSEWHERE_IN_NEXT_POD
                 ? undo
                 : new StorageCures(pod).guardRollout(undo);
@@ -89,7 +104,7 @@ final class KubectlScript {
 
     /// A changed template makes Kubernetes delete a healthy pod while this one is down, which can cost the quorum. So
     /// this pod gets the new template first, and the others only when it is ready.
-    private static Cure rollOut(ObservedPod pod, String words, String arguments) {
+    private static Cure rollOut(ObservedPod pod, PodWork work, String words, String arguments) {
         var script = new KubectlScript(pod);
         var partition = pod.set().partition();
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
@@ -98,9 +113,11 @@ final class KubectlScript {
                         "q_kubectl delete pod " + pod.name(),
                         "q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + pod.name());
         partition.ifPresent(script::rollFrom);
-        return script.toCure(words + " The commands change " + pod.name()
-                + " first, so that no other pod restarts before it is ready. Make the same change in your chart or"
-                + " manifest, or the next deployment undoes it.");
+        return script.toCure(
+                work,
+                words + " The commands change " + pod.name()
+                        + " first, so that no other pod restarts before it is ready. Make the same change in your"
+                        + " chart or manifest, or the next deployment undoes it.");
     }
 
     /// Returns the arguments of kubectl that stop etcd, and keep the pod with its name and its volume.

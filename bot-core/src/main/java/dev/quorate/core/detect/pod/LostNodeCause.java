@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -43,24 +44,27 @@ final class LostNodeCause implements PodCause {
     }
 
     static Cure adviseCheck(String node) {
-        return new Cure.ByHand("Check the power, the network and the kubelet of " + node + ".");
+        return PodWork.REPAIR_OUTSIDE.advise("Check the power, the network and the kubelet of " + node + ".");
     }
 
     /// A forced deletion does not stop a node that is only cut off, and two etcds must never share a member's data.
     static Cure adviseMove(ObservedPod pod, String node) {
         // The finding about a deleted claim keeps its volume first.
         if (!pod.template().storage().followsPod()) {
-            return new Cure.ByHand(new StorageCures(pod).describeRisk() + " Do not delete the pod while its data may be"
-                    + " needed. Otherwise, follow your chart's manual for a member that has lost its data.");
+            return new NewStatefulSet(pod.seen())
+                    .advise()
+                    .withPrefix(new StorageCures(pod).describeRisk() + " Delete no pod. ");
         }
         return new KubectlScript(pod)
                 .add(
                         "q_kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
                                 + " --overwrite",
                         "q_kubectl delete pod " + pod.name() + " --force --grace-period=0 --ignore-not-found")
-                .toCure("Make sure that " + node + " is off and stays off. The commands then mark it as out of"
-                        + " service, which frees the volumes of all its pods, and delete " + pod.name()
-                        + ". They delete no data. A local volume cannot follow"
-                        + " the pod. If the node ever returns, remove that taint.");
+                .toCure(
+                        PodWork.FORCE_DELETE,
+                        "Make sure that " + node + " is off and stays off. The commands then mark it as out of"
+                                + " service, which frees the volumes of all its pods, and delete " + pod.name()
+                                + ". They delete no data. A local volume cannot follow"
+                                + " the pod. If the node ever returns, remove that taint.");
     }
 }

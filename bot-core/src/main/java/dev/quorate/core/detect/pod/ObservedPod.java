@@ -2,14 +2,17 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -255,7 +258,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         if (created == null) {
             return false;
         }
-        if (facts.claim().orElseThrow().phase().equals("Pending")) {
+        if (facts.claim().orElseThrow().phase().equals("Pending") || servesNewClusterOnYoungerClaim(created)) {
             return true;
         }
         var lastSeen = seen().lineage()
@@ -270,6 +273,21 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 && all(seen())
                         .flatMap(other -> other.facts.storageCreated().stream())
                         .anyMatch(other -> other.plus(RECENT).isBefore(created));
+    }
+
+    /// After a scale-up, the old cluster may serve on beside the new claims, so its last sighting says nothing.
+    private boolean servesNewClusterOnYoungerClaim(Instant created) {
+        var id = findAnsweringId();
+        return seen().lineage().current().isPresent()
+                && id.filter(own -> !seen().lineage().knows(own)).isPresent()
+                && all(seen())
+                        .filter(other -> !other.findAnsweringId().equals(id))
+                        .flatMap(other -> other.facts.storageCreated().stream())
+                        .anyMatch(other -> other.plus(CLAIM_OVERLAP).isBefore(created));
+    }
+
+    private Optional<ClusterId> findAnsweringId() {
+        return seen().findAnswerAt(host.address()).map(view -> view.status().clusterId());
     }
 
     /// Beside a quorum, a chart's script may be filling the new volume. And an empty cluster may have written to it.
@@ -293,7 +311,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Keeps etcd stopped in this pod, with its data. `words` end with a colon.
     public Cure hold(String words) {
-        return kubectl(words, KubectlScript.hold(this));
+        return kubectl(PodWork.HOLD, words, KubectlScript.hold(this));
     }
 
     /// Whether a plan or the printed commands have stopped etcd's container.
@@ -400,15 +418,33 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .findFirst();
     }
 
-    /// That of its member, or else like that of the others.
-    Url peerUrl() {
-        var like = host.member()
-                .or(() -> findHealthyPeer().flatMap(peer -> peer.host().member()))
+    PodAddress address() {
+        return PodAddress.of(facts, seen());
+    }
+
+    /// The URL under which it would join. If neither the member list nor the template has one, it is like the others'.
+    public Url peerUrl() {
+        var like = findHealthyPeer()
+                .flatMap(peer -> peer.host().member())
+                .or(host::member)
                 .map(member -> member.peerUrls().getFirst());
-        return new Url(
-                like.map(Url::scheme).orElse("http"),
-                host.address().value(),
-                like.map(Url::port).orElse(USUAL_PEER_PORT));
+        return address()
+                .listPeerUrls()
+                .filter(url -> like.stream().allMatch(other -> other.scheme().equals(url.scheme())))
+                .findFirst()
+                .orElseGet(() -> new Url(
+                        like.map(Url::scheme).orElse("http"),
+                        host.address().value(),
+                        like.map(Url::port).orElse(USUAL_PEER_PORT)));
+    }
+
+    /// Returns the node or the volume from which it last served the cluster's data, if it has another one now.
+    public Optional<String> findEarlierPlace() {
+        return Optional.ofNullable(seen().lineage().trail().folders().get(host.address()))
+                .filter(place -> place.matches("(pv|node)/[a-z0-9.-]+"))
+                .filter(place ->
+                        facts.liveUid().isPresent() && !facts.findDataPlace().equals(Optional.of(place)))
+                .filter(place -> place.startsWith("pv/") ? facts.claim().isPresent() : node().isPresent());
     }
 
     /// Returns another pod in which etcdctl can be run.
@@ -429,14 +465,15 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     /// Returns one command of kubectl as a cure. `words` end with a colon.
-    Cure kubectl(String words, String arguments) {
-        return new Cure.ByHand(words, set().kubectl(arguments));
+    Cure kubectl(PodWork work, String words, String arguments) {
+        return work.on(List.of(name())).advise(words, List.of(set().kubectl(arguments)));
     }
 
     /// Deleting a pod restarts etcd from the template, and ends a hold.
     Cure release() {
         return new StorageCures(this)
                 .guardDeletion(kubectl(
+                        PodWork.DELETE_POD,
                         "Delete the pod. Its volume stays, and the StatefulSet starts a new one:",
                         "delete pod " + name()));
     }
@@ -459,6 +496,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     public Optional<Cure> leaveToOperator() {
         return set().owner()
                 .map(owner -> kubectl(
+                        PodWork.LOOK,
                         "The StatefulSet belongs to " + Formats.sanitizeName(owner) + ". Leave the repair to its"
                                 + " operator, which would undo changes by hand. Read what it reports, and its manual:",
                         "get events --sort-by=.lastTimestamp"));
@@ -469,6 +507,11 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     public Cure describe(String words) {
-        return kubectl(words, "describe pod " + name());
+        return kubectl(PodWork.LOOK, words, "describe pod " + name());
+    }
+
+    /// For a fault outside etcd and the StatefulSet, which the pod's events name.
+    Cure repairOutside(String words) {
+        return kubectl(PodWork.REPAIR_OUTSIDE, words, "describe pod " + name());
     }
 }

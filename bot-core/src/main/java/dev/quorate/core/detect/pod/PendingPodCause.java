@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -74,18 +75,12 @@ final class PendingPodCause implements PodCause {
     private static Optional<Finding> detectMissing(ObservedPod pod) {
         var set = pod.set();
         if (pod.facts().ordinal() >= set.endOrdinal()) {
-            var wanted = ObservedPod.all(pod.seen())
-                    .filter(other -> other.host().isMember())
-                    .count();
             return Optional.of(pod.toFinding(
                             MISSING,
                             pod.name() + " has no pod, because the StatefulSet has "
                                     + Amounts.count(set.replicas(), "replica") + ".")
                     .meaning("Scaling down removes no member, so it still counts toward the quorum.")
-                    .curedBy(pod.kubectl(
-                            "Unless somebody has scaled it down for a repair, scale it up again. If that was done with"
-                                    + " Helm, use Helm for this too. Otherwise:",
-                            "scale statefulset " + set.name().name() + " --replicas=" + wanted)));
+                    .curedBy(scaleUp(pod)));
         }
         var blocker = ObservedPod.all(pod.seen())
                 .filter(other ->
@@ -105,32 +100,27 @@ final class PendingPodCause implements PodCause {
                 .map(event -> pod.toFinding(MISSING, pod.name() + " has no pod, because Kubernetes cannot create it.")
                         .shownBy(ObservedPod.quote(event))
                         .curedBy(pod.kubectl(
+                                PodWork.REPAIR_OUTSIDE,
                                 "Remove the obstacle that the events name:",
                                 "describe statefulset " + set.name().name())));
     }
 
-    private static List<Cure> adviseParallel(ObservedPod pod) {
-        return pod.host().quorum().isPresent() ? List.of() : List.of(makeParallel(pod));
+    /// Returns the cure for a member whose pod was scaled away.
+    static Cure scaleUp(ObservedPod pod) {
+        var last = ObservedPod.all(pod.seen())
+                .filter(other -> other.host().isMember())
+                .mapToInt(other -> other.facts().ordinal())
+                .reduce(pod.facts().ordinal(), Math::max);
+        return pod.kubectl(
+                PodWork.SCALE_BACK,
+                "Unless somebody has scaled it down for a repair, scale it up again. If that was done with Helm, use"
+                        + " Helm for this too. Otherwise:",
+                "scale statefulset " + pod.set().name().name() + " --replicas="
+                        + (last + 1 - pod.set().firstOrdinal()));
     }
 
-    /// The policy cannot be changed, so the StatefulSet is made anew around its pods. Its fields get their old managers
-    /// back, or Helm's next server-side apply would fail with conflicts.
-    static Cure makeParallel(ObservedPod pod) {
-        var name = pod.set().name().name();
-        var file = name + "-statefulset.json";
-        return new KubectlScript(pod)
-                .add(
-                        "q_kubectl get statefulset " + name
-                                + " --show-managed-fields -o json | jq -e 'select(.status.updateRevision =="
-                                + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
-                                + " != \"Delete\") | del(.status, .metadata.uid, .metadata.resourceVersion) |"
-                                + " .spec.podManagementPolicy = \"Parallel\"' >" + file,
-                        "q_kubectl delete statefulset " + name + " --cascade=orphan",
-                        "q_kubectl create -f " + file,
-                        "q_kubectl patch statefulset " + name + " --type=merge -p \"$(jq -c '{metadata: {managedFields:"
-                                + " .metadata.managedFields}}' " + file + ")\"")
-                .toCure("Create the StatefulSet again with the policy Parallel. Its pods and claims stay. If your chart"
-                        + " sets the policy, change it there too, or the next upgrade fails.");
+    private static List<Cure> adviseParallel(ObservedPod pod) {
+        return pod.host().quorum().isPresent() ? List.of() : List.of(new PolicyChange(pod).advise());
     }
 
     private static Finding explainUnscheduled(ObservedPod pod, String why) {
@@ -145,19 +135,19 @@ final class PendingPodCause implements PodCause {
                     .shownBy(pod.quoteStatus(why))
                     .shownBy(events)
                     .meaning("If the claim is new, the old volume may still have the member's data.")
-                    .curedBy(new Cure.ByHand(
+                    .curedBy(PodWork.REPAIR_OUTSIDE.advise(
                             "Provide a volume, or repair the provisioner of its storage class. An old volume shows"
                                     + " as Released:",
                             pod.set().kubectl("describe pvc " + claim.name()),
                             pod.set().kubectl("get pv")));
         }
-        var makeRoom = pod.describe("Uncordon that node, or make room on it. The scheduler's reasons are in:");
+        var makeRoom = pod.repairOutside("Uncordon that node, or make room on it. The scheduler's reasons are in:");
         var finding = pod.toFinding(UNSCHEDULABLE, pod.name() + " cannot start, because no node can take it.")
                 .shownBy(pod.quoteStatus(why));
         return claim != null && claim.volume().isPresent() && why.contains("node affinity")
                 ? finding.meaning("Its volume " + claim.volume().get() + " can be used only on certain nodes.")
                         .curedBy(adviseNewClaim(pod, claim.volume().get(), makeRoom))
-                : finding.curedBy(pod.describe("Make room on a node. The scheduler's reasons are in:"));
+                : finding.curedBy(pod.repairOutside("Make room on a node. The scheduler's reasons are in:"));
     }
 
     private static Cure adviseNewClaim(ObservedPod pod, String volume, Cure makeRoom) {
@@ -178,7 +168,7 @@ final class PendingPodCause implements PodCause {
                     .shownBy(pod.quoteStatus(waiting.reason() + ": " + waiting.message()))
                     .meaning(DATA_UNHARMED)
                     .curedBy(RolloutCause.adviseUndo(pod)
-                            .orElseGet(() -> pod.describe("Check the image's name, the pull secret, and whether "
+                            .orElseGet(() -> pod.repairOutside("Check the image's name, the pull secret, and whether "
                                     + pod.node().orElse("its node") + " reaches the registry:"))));
         }
         var volume = pod.findEvent("FailedAttachVolume").or(() -> pod.findEvent("FailedMount"));
@@ -187,7 +177,7 @@ final class PendingPodCause implements PodCause {
                             VOLUME_UNATTACHED, cannotStart + "a volume cannot be attached or mounted.")
                     .shownBy(ObservedPod.quote(event))
                     .meaning("Do not delete the claim. The member catches up by itself when it has its volume.")
-                    .curedBy(new Cure.ByHand(
+                    .curedBy(PodWork.REPAIR_OUTSIDE.advise(
                             "Repair the volume, or see which node still holds it:",
                             pod.set().kubectl("describe pod " + pod.name()),
                             pod.set().kubectl("get volumeattachments"))));
@@ -200,7 +190,7 @@ final class PendingPodCause implements PodCause {
                         .shownBy(sandbox.map(ObservedPod::quote).stream().toList())
                         .meaning(DATA_UNHARMED)
                         .curedBy(RolloutCause.adviseUndo(pod)
-                                .orElseGet(() -> pod.describe("Repair what kubelet names:"))))
+                                .orElseGet(() -> pod.repairOutside("Repair what kubelet names:"))))
                 .filter(_ -> isStuck);
     }
 }

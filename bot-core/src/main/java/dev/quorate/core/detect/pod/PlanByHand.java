@@ -3,6 +3,7 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.data.DataLossCures;
@@ -45,7 +46,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
             return Remedy.diagnose();
         }
         return findObstacle().orElseGet(() -> {
-            var commands = new PlanScript(plan, via.get()).write(findSnapshot()).toCure(describe());
+            var commands = new PlanScript(plan, via.get()).write(findSnapshot()).toCure(PodWork.RUN_PLAN, describe());
             // The plan takes an unread hook for harmless. That matters if a rebuild stops a quorum.
             var remedy = listPods()
                     .filter(pod -> findSeed().isPresent() && pod.host().isUp())
@@ -70,10 +71,13 @@ public record PlanByHand(Plan plan, ClusterState seen) {
                 && findSnapshot().isEmpty()) {
             var request =
                     new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, plan.ask().word("SNAPSHOT"), "");
-            return Optional.of(Remedy.byHand("Ask " + request + ". I then prepare the file, and print the commands."));
+            return Optional.of(Remedy.of(
+                    PodWork.LOOK.advise("Ask " + request + ". I then prepare the file, and print the commands.")));
         }
         return findMisfit()
-                .map(why -> Remedy.beforeAskingAgain("I have no safe commands, because " + why + ". Apply that Role."));
+                .map(why -> Remedy.of(PodWork.CONFIGURE_BOT.advise(
+                                "I have no safe commands, because " + why + ". Apply that Role."))
+                        .thenAskAgain());
     }
 
     private Optional<String> findMisfit() {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.ForeignDataCause;
@@ -156,8 +157,10 @@ final class PodDataCause implements PodCause {
                         .shownBy(line.toEvidence())
                         .meaning("Do not delete any of etcd's files.")
                         .curedBy(claim.map(name -> pod.kubectl(
-                                        "Raise spec.resources.requests.storage of its claim:", "edit pvc " + name))
-                                .orElse(new Cure.ByHand("Make room on the disk of its node."))));
+                                        PodWork.REPAIR_OUTSIDE,
+                                        "Raise spec.resources.requests.storage of its claim:",
+                                        "edit pvc " + name))
+                                .orElse(PodWork.REPAIR_OUTSIDE.advise("Make room on the disk of its node."))));
     }
 
     /// A pod that is still a voter was held before anything else was changed, or only to stop it.
@@ -176,7 +179,7 @@ final class PodDataCause implements PodCause {
             return finding.curedBy(new Cure.Choice(
                     "Was it held only to stop it, with its data untouched?",
                     List.of(pod.release()),
-                    List.of(new Cure.ByHand("Keep it held, and bring back the other members."))));
+                    List.of(PodWork.REPAIR_OUTSIDE.advise("Keep it held, and bring back the other members."))));
         }
         return finding.curedBy(
                 host.member().filter(Member::voter).isPresent()

@@ -1,30 +1,38 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What would fight a plan that holds this pod and then deletes it. Rights and admission policies are not here,
 /// because the preflight check asks Kubernetes about them.
 public record PodObstacles(ObservedPod pod) {
-    /// For a member that neither a plan nor commands can replace.
-    public static final Remedy FOLLOW_MANUAL =
-            Remedy.byHand("Follow your chart's manual for one member, and keep a copy of its volume.");
+    static final Comparator<Obstacle> INCURABLE_FIRST = Comparator.comparing(one -> !one.isIncurable());
 
     /// `why` is whole sentences.
-    public record Obstacle(RefusalCode code, String why, Remedy remedy) {}
+    public record Obstacle(RefusalCode code, String why, Remedy remedy) {
+        /// Whether only a new StatefulSet is rid of it, so that curing the other obstacles would be in vain.
+        public boolean isIncurable() {
+            return remedy.cures().stream().anyMatch(PodWork.MOVE_TO_NEW_SET::isIn);
+        }
+    }
 
     /// For a plan after which etcd starts from the data that it has. It names all obstacles in the installation.
     public Optional<Obstacle> findForRestart() {
@@ -34,7 +42,7 @@ public record PodObstacles(ObservedPod pod) {
                         .filter(cause -> !pod.host().isUp() && cause.layer() == Layer.DATA)
                         .map(cause -> toObstacle(RefusalCode.DATA_UNUSABLE, cause)))
                 .or(this::findMissingPod);
-        var isJoining = pod.isHeld() && new StatefulSetPod(pod.facts()).running();
+        var isJoining = pod.isHeld() && pod.facts().repair().joinContainers().anyMatch(PodRepairFacts.Ephemeral::isRunning);
         return state.or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
                 .or(() -> isJoining
                         ? merge(
@@ -46,7 +54,8 @@ public record PodObstacles(ObservedPod pod) {
     /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
         var state = pod.isStranded() ? findLoneFounder().or(this::findFellowFounders) : findUnfitForJoin();
-        return state.or(() -> merge(listForReplacement(), () -> FOLLOW_MANUAL)).or(this::findRunningScripts);
+        return state.or(() -> merge(listForReplacement(), new NewStatefulSet(pod.seen())::toRemedy))
+                .or(this::findRunningScripts);
     }
 
     /// The scripts could remove this member or delete its data, which a replacement gives up anyway. But on a lost
@@ -56,6 +65,7 @@ public record PodObstacles(ObservedPod pod) {
         if (!pod.isStranded()) {
             all.removeAll(listScriptRisks());
         }
+        all.addAll(listUnresolvableMembers());
         return all;
     }
 
@@ -66,6 +76,8 @@ public record PodObstacles(ObservedPod pod) {
         findRollout().ifPresent(all::remove);
         findRolloutBeforeRebuild().ifPresent(all::add);
         if (pod.set().replicas() == 1) {
+            findOldVersion().ifPresent(all::remove);
+            findUnresolvableName().ifPresent(all::remove);
             findOrderedPolicy().ifPresent(all::remove);
             findHidingService().ifPresent(all::remove);
         }
@@ -95,19 +107,22 @@ public record PodObstacles(ObservedPod pod) {
     private List<Obstacle> listForJoin() {
         return list(
                 new JoinSettings(pod, listMembers()).listMisfits(),
-                List.of(findRollout(), findOrderedPolicy(), findHidingService()));
+                List.of(
+                        findOldVersion(),
+                        findUnresolvableName(),
+                        findRollout(),
+                        findOrderedPolicy(),
+                        findHidingService()));
     }
 
     /// Every repair deletes the pod, at its end or as an undo.
     private List<Obstacle> list(List<String> misfits, List<Optional<Obstacle>> others) {
         var all = new ArrayList<>(listScriptRisks());
-        var unsafe = PodRiskDetector.detectUnsafeStorage(pod);
-        unsafe.ifPresent(risk -> all.addFirst(toObstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk)));
-        // Most misfits are cured in the template, whose change would replace the pods.
-        if (unsafe.isEmpty() || pod.lacksConfigMap()) {
-            misfits.forEach(why -> all.add(toMisfit(why)));
-        }
+        PodRiskDetector.detectUnsafeStorage(pod)
+                .ifPresent(risk -> all.addFirst(toObstacle(RefusalCode.UNSUPPORTED_INSTALLATION, risk)));
+        misfits.forEach(why -> all.add(toMisfit(why)));
         others.forEach(other -> other.ifPresent(all::add));
+        all.sort(INCURABLE_FIRST);
         return all;
     }
 
@@ -138,13 +153,14 @@ public record PodObstacles(ObservedPod pod) {
             return beforeAskingAgain(
                     sentence,
                     pod.kubectl(
+                            PodWork.CONFIGURE_BOT,
                             "Add `get` on that ConfigMap to my Role:",
                             "patch role quorate-" + pod.set().name().name() + " --type=json -p '[{\"op\":\"add\","
                                                                             + "\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"],"
                                                                             + "\"verbs\":[\"get\"],\"resourceNames\":[\""
                                     + String.join("\",\"", pod.facts().unreadConfigMaps()) + "\"]}}]'"));
         }
-        return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, sentence, Remedy.of(List.of()));
+        return new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, sentence, new NewStatefulSet(pod.seen()).toRemedy());
     }
 
     /// The chart cannot be changed safely while a member is down. So if an obstacle lies in the chart, the repair by
@@ -162,8 +178,11 @@ public record PodObstacles(ObservedPod pod) {
             var remedy = first.remedy().withCures(listCures(all));
             return Optional.of(new Obstacle(first.code(), why, remedy));
         }
+        if (first.isIncurable()) {
+            return Optional.of(new Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, why, byHand.get()));
+        }
         var cures = listCures(inChart);
-        var remedy = pod.host().isUp() && !cures.isEmpty() ? Remedy.of(List.of()) : byHand.get();
+        var remedy = pod.host().isUp() ? Remedy.of(List.of()) : byHand.get();
         return Optional.of(new Obstacle(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 why,
@@ -199,7 +218,9 @@ public record PodObstacles(ObservedPod pod) {
                     RefusalCode.HOST_NOT_READY,
                     "The StatefulSet has " + Amounts.count(pod.set().replicas(), "replica")
                             + ", so it would not create " + pod.name() + " again.",
-                    Remedy.beforeAskingAgain("Set the size of the cluster in its chart.")));
+                    pod.host().isMember()
+                            ? Remedy.of(PendingPodCause.scaleUp(pod)).thenAskAgain()
+                            : Remedy.diagnose()));
         }
         // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
         var isThere = pod.facts().liveUid().isPresent() && (pod.hasRun() || pod.isHeld() || pod.hasDataFault());
@@ -253,6 +274,7 @@ public record PodObstacles(ObservedPod pod) {
                 : Optional.of(beforeAskingAgain(
                         "I cannot tell which image " + pod.name() + " had before it was held.",
                         pod.kubectl(
+                                PodWork.NAME_IMAGE,
                                 "Put that image in place of IMAGE:",
                                 "annotate pod " + pod.name() + " " + PodTemplate.IMAGE_ANNOTATION + "=IMAGE")));
     }
@@ -262,13 +284,17 @@ public record PodObstacles(ObservedPod pod) {
         var set = pod.set();
         var name = set.name().name();
         return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp() && other.keepsData())
-                ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
-                : pod.kubectl(
-                        "Pause it. After the repair, set the partition back to "
-                                + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
-                        "patch statefulset " + name
-                                + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
-                                + "}}}}'");
+                ? pod.kubectl(PodWork.LOOK, "Let it finish:", "rollout status statefulset " + name)
+                : PodWork.PAUSE_ROLLOUT
+                        .on(IntStream.range(0, keep)
+                                .mapToObj(at -> set.name().podName(set.firstOrdinal() + at))
+                                .toList())
+                        .advise(
+                                "Pause it. After the repair, set the partition back to "
+                                        + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
+                                List.of(set.kubectl("patch statefulset " + name
+                                        + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
+                                        + "}}}}'")));
     }
 
     /// This pod if it is down, and the others that restart in vain, since one plan replaces them all.
@@ -299,13 +325,57 @@ public record PodObstacles(ObservedPod pod) {
                         Remedy.diagnose(other.host().address())));
     }
 
+    private Optional<Obstacle> findOldVersion() {
+        return pod.seen().answered().stream()
+                .map(view -> view.status().version())
+                .min(Version::compareTo)
+                .or(() -> pod.host().view().facts().etcdVersion())
+                .filter(version -> !version.hasLearners())
+                .map(version -> new Obstacle(
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
+                        "etcd " + version + " has no learners, and I add a pod only as a learner.",
+                        new NewStatefulSet(pod.seen()).toRemedy()));
+    }
+
+    /// Only an endpoint of the configuration can be such a name, and only if nothing else names the pod.
+    private Optional<Obstacle> findUnresolvableName() {
+        var url = pod.peerUrl();
+        if (pod.address().isResolvable(url)) {
+            return Optional.empty();
+        }
+        return Optional.of(beforeAskingAgain(
+                "The other pods cannot resolve the peer URL " + url + ".",
+                PodWork.CONFIGURE_BOT.advise("Write the pods' names with their Service, as in " + pod.name() + "."
+                        + pod.set().service() + ", into `endpoints` in my configuration, and restart me.")));
+    }
+
+    /// A new member must reach the others where the member list has them. A rebuild writes that list anew.
+    private List<Obstacle> listUnresolvableMembers() {
+        var all = new ArrayList<Obstacle>();
+        for (var other : ObservedPod.all(pod.seen())
+                .filter(one -> !one.name().equals(pod.name()))
+                .toList()) {
+            var member = other.host().member().orElse(null);
+            if (member != null && member.peerUrls().stream().noneMatch(other.address()::isResolvable)) {
+                all.add(new Obstacle(
+                        RefusalCode.HOST_NOT_READY,
+                        "The member list has " + member.peerUrls().getFirst() + ", which no other pod can resolve.",
+                        new PodRepairs(other)
+                                .fixPeerUrl(member)
+                                .map(cure -> Remedy.of(cure).thenAskAgain())
+                                .orElseGet(Remedy::diagnose)));
+            }
+        }
+        return all;
+    }
+
     /// A learner is never ready, and cannot become so without a quorum.
     private Optional<Obstacle> findOrderedPolicy() {
         return pod.set().isOrdered()
                 ? Optional.of(beforeAskingAgain(
                         "The StatefulSet has the policy OrderedReady. If another pod were deleted during the repair,"
                                 + " Kubernetes might never create it again, and the quorum would not return.",
-                        PendingPodCause.makeParallel(pod)))
+                        new PolicyChange(pod).advise()))
                 : Optional.empty();
     }
 
@@ -315,7 +385,8 @@ public record PodObstacles(ObservedPod pod) {
             return Optional.of(new Obstacle(
                     RefusalCode.HOST_NOT_READY,
                     "I cannot read the Service " + set.service() + ", which gives the pods their names.",
-                    Remedy.beforeAskingAgain("Check that it exists, and that my Role may get it.")));
+                    Remedy.of(PodWork.CONFIGURE_BOT.advise("Check that it exists, and that my Role may get it."))
+                            .thenAskAgain()));
         }
         return set.publishesUnready().get()
                 ? Optional.empty()
@@ -323,6 +394,7 @@ public record PodObstacles(ObservedPod pod) {
                         "The Service " + set.service() + " has no DNS name for a pod that is not ready, so the others"
                                 + " could not reach the new member.",
                         pod.kubectl(
+                                PodWork.PUBLISH_UNREADY,
                                 "Publish those pods too, also in your chart if it has such a value:",
                                 KubectlScript.publishUnready(set))));
     }

@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -107,6 +109,7 @@ public record PodRepairs(ObservedPod pod) {
                 .flatMap(other -> new PodRepairs(other).findLossAtRestart().stream())
                 .findFirst()
                 .orElseGet(() -> heedUnknownHook(pod.kubectl(
+                        PodWork.RESTART_PODS,
                         "Kubernetes restarts one pod at a time, and waits until each is ready:",
                         "rollout restart statefulset " + pod.set().name().name())));
     }
@@ -133,8 +136,25 @@ public record PodRepairs(ObservedPod pod) {
                 .orElseGet(() -> Remedy.of(List.of(new KubectlScript(via.get())
                         .defineEtcdctl(via.get())
                         .add("q_etcdctl member remove " + member.id())
-                        .toCure("These commands remove the member. Its pod then crashes until you scale it away or"
-                                + " make it a member again."))));
+                        .toCure(
+                                PodWork.REMOVE_MEMBER,
+                                "These commands remove the member. Its pod then crashes until"
+                                        + " `replace member` makes it a member again."))));
+    }
+
+    /// Corrects the member list. Empty unless the pod is healthy, and has a name that the others can resolve.
+    Optional<Cure> fixPeerUrl(Member member) {
+        var url = pod.peerUrl();
+        if (!pod.host().isUp()
+                || pod.isHeld()
+                || member.learner()
+                || !pod.address().isResolvable(url)) {
+            return Optional.empty();
+        }
+        return Optional.of(new KubectlScript(pod)
+                .defineEtcdctl(pod)
+                .add("q_etcdctl member update " + member.id() + " --peer-urls=" + url)
+                .toCure(PodWork.FIX_PEER_URL, "Correct the member list. This restarts nothing."));
     }
 
     /// Removes the member, and gives the pod a new volume. Empty unless all others are up, because two pods without
@@ -160,8 +180,10 @@ public record PodRepairs(ObservedPod pod) {
                         "q_kubectl " + PodFacts.retainCommand(claim.volume().get()),
                         "q_kubectl delete pvc " + claim.name() + " --wait=false",
                         "q_kubectl delete pod " + pod.name())
-                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Making"
-                        + " it a member again is the step after that."));
+                .toCure(
+                        PodWork.GIVE_UP_CLAIM,
+                        "Remove its member, and give the pod a new, empty volume. The old one is kept. Making"
+                                + " it a member again is the step after that."));
     }
 
     /// The cures for a pod that is down assume that its volume outlives it, which a deleted claim does not.

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -70,7 +69,7 @@ public final class PodRiskDetector implements Detector {
                 .flatMap(pod -> Stream.of(
                                 Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnreleased),
                                 detectRecentKill(pod),
-                                detectDeletedClaim(pod))
+                                detectDeletedClaim(pod).map(loss -> loss.curedBy(new PodRepairs(pod).giveUpClaim().stream().toList())))
                         .flatMap(Optional::stream)
                         .map(pod::leaveToOperator));
         // A failed read says nothing about the installation.
@@ -172,9 +171,7 @@ public final class PodRiskDetector implements Detector {
         return Optional.of(
                 pod.host().quorum().isEmpty()
                         ? finding.as(Severity.CRITICAL)
-                        : finding.curedBy(new StorageCures(pod)
-                                .guardRollout(new Cure.ByHand(
-                                        "While the cluster is healthy, set disasterRecovery.enabled=false."))));
+                        : finding.curedBy(new StorageCures(pod).editChart("set disasterRecovery.enabled=false")));
     }
 
     private static Optional<Finding> detectRemovingHook(ObservedPod pod) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.settings.ExecStartArguments;
@@ -62,9 +63,11 @@ public record PreStopHook(ObservedPod pod) {
         return pod.template()
                 .findHookFile()
                 .map(file -> pod.kubectl(
+                        PodWork.LOOK,
                         words,
                         "exec " + running.name() + " -c " + pod.template().container() + " -- cat " + file))
-                .orElseGet(() -> pod.kubectl(words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
+                .orElseGet(() ->
+                        pod.kubectl(PodWork.LOOK, words, "get pod " + pod.name() + " -o 'jsonpath={..lifecycle}'"));
     }
 
     /// A command that stops a running etcd also runs its hook, so the person reads an unknown one first.
@@ -83,11 +86,15 @@ public record PreStopHook(ObservedPod pod) {
                 : turnOff();
     }
 
+    /// The rollout that takes the hook out runs it once more in each pod. Only Bitnami's scripts are known to add
+    /// their member again after that.
     Cure turnOff() {
-        var words = pod.template().isBitnami()
-                ? "While the cluster is healthy, set removeMemberOnContainerTermination=false."
-                : "While the cluster is healthy, take that hook out of your chart.";
-        return new StorageCures(pod).guardRollout(new Cure.ByHand(words));
+        if (pod.template().isBitnami()) {
+            return new StorageCures(pod).editChart("set removeMemberOnContainerTermination=false");
+        }
+        return effect() == Effect.REMOVES_MEMBER
+                ? new NewStatefulSet(pod.seen()).advise().withPrefix("Taking the hook out would run it in each pod. ")
+                : new StorageCures(pod).editChart("take that hook out of your chart").withPrefix("Read the hook, and go on only if it removes no member. ");
     }
 
     /// A container that does not run cannot be asked, but another pod of the same template has the same file.

@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate.KubeletProbe;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -74,6 +74,7 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
             return finding.meaning("etcd did answer the probe, and called itself unhealthy. It does so while it cannot"
                             + " reach a leader, or while an alarm is raised.")
                     .curedBy(pod.kubectl(
+                            PodWork.LOOK,
                             "Check that it reaches the other pods. Its log says why the probe has failed:",
                             "logs " + pod.name() + " -c " + pod.template().container() + " --previous"));
         }
@@ -100,7 +101,7 @@ record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
         var isOver =
                 pod.host().quorum().filter(health -> health.alarms().isEmpty()).isPresent();
         if (isOver && !pod.host().isUp()) {
-            return finding.curedBy(new Cure.ByHand("Wait. kubelet starts it again within five minutes."));
+            return finding.curedBy(PodWork.LOOK.advise("Wait. kubelet starts it again within five minutes."));
         }
         return finding;
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Cure;
@@ -17,17 +18,19 @@ import java.util.stream.Stream;
 /// What keeps a recovery or a restore from holding all pods, and from starting each of them again.
 public record RebuildObstacles(ClusterState seen) {
 
-    public static final Cure WORK_BY_HAND =
-            new Cure.ByHand("Delete no claim, and do not scale or restart the StatefulSet. Copy every"
-                    + " volume that still has data. Then follow your chart's manual for disaster recovery.");
-
     /// Pods that cannot run are left out, as they are in the plan.
     public Optional<PodObstacles.Obstacle> find() {
         var pods = ObservedPod.all(seen).filter(ObservedPod::canRunHelper).toList();
-        return pods.stream()
-                .flatMap(pod ->
-                        findInState(pod).or(() -> findRefusedTemplate(pod)).or(() -> findInInstallation(pod)).stream())
+        var inState = pods.stream()
+                .flatMap(pod -> findInState(pod).or(() -> findRefusedTemplate(pod)).stream())
                 .findFirst();
+        var inInstallation =
+                pods.stream().flatMap(pod -> findInInstallation(pod).stream()).findFirst();
+        // Only the first is cured, because that may replace the pod which the commands for the other are meant for.
+        return Stream.concat(inState.stream(), inInstallation.stream())
+                .sorted(PodObstacles.INCURABLE_FIRST)
+                .reduce((first, other) ->
+                        new PodObstacles.Obstacle(first.code(), first.why() + " " + other.why(), first.remedy()));
     }
 
     /// A probe kills any member that waits for a quorum, so that says nothing against its pod.
@@ -49,9 +52,15 @@ public record RebuildObstacles(ClusterState seen) {
             cures.add(
                     pod.isReportedEmpty()
                             ? pod.kubectl(
-                                    "Its volume is empty, so let the pod get a new one:", "delete pod " + pod.name())
-                            : new Cure.ByHand(
-                                    "Only then delete the pod, and bind that volume to a new claim of the same name."));
+                                    PodWork.DELETE_POD,
+                                    "Its volume is empty, so let the pod get a new one:",
+                                    "delete pod " + pod.name())
+                            : new StorageCures(pod)
+                                    .rebindVolume(pod.facts()
+                                            .claim()
+                                            .orElseThrow()
+                                            .volume()
+                                            .orElseThrow()));
             return new PodObstacles.Obstacle(
                     RefusalCode.DATA_AT_RISK, loss.summary(), afterHolds(cures).thenAskAgain());
         });
@@ -90,15 +99,15 @@ public record RebuildObstacles(ClusterState seen) {
                 .toList();
         var needsChart = all.stream().anyMatch(one -> one.code() == RefusalCode.UNSUPPORTED_INSTALLATION);
         return Optional.of(
-                needsChart && (cures.isEmpty() || !pod.host().isUp())
-                        ? new PodObstacles.Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, why, leaveToChart())
+                all.getFirst().isIncurable() || (needsChart && !pod.host().isUp())
+                        ? new PodObstacles.Obstacle(RefusalCode.UNSUPPORTED_INSTALLATION, why, leaveToNewSet())
                         : new PodObstacles.Obstacle(
                                 all.getFirst().code(), why, afterHolds(cures).thenAskAgain()));
     }
 
     /// For an installation that no plan can rebuild.
-    public Remedy leaveToChart() {
-        return afterHolds(List.of(WORK_BY_HAND));
+    public Remedy leaveToNewSet() {
+        return afterHolds(List.of(new NewStatefulSet(seen).advise()));
     }
 
     /// Pods without data could found an empty cluster as soon as no member with data answers them.

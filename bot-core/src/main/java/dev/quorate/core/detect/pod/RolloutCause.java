@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -55,7 +56,7 @@ final class RolloutCause implements PodCause {
                             STARTING,
                             "Kubernetes is replacing the pod " + pod.name()
                                     + (pod.isRolloutPending() ? ", in a rolling update." : "."))
-                    .curedBy(new Cure.ByHand("Wait a minute. Restart no other pod meanwhile.")));
+                    .curedBy(PodWork.LOOK.advise("Wait a minute. Restart no other pod meanwhile.")));
         }
         return adviseUndo(pod)
                 .map(undo -> stuckFinding(pod)
@@ -179,11 +180,13 @@ final class RolloutCause implements PodCause {
                         : new KubectlScript(pod)
                                 .changeSet(toUndoArguments(pod, last))
                                 .add("q_kubectl delete pod " + pod.name() + " --ignore-not-found")
-                                .toCure("Go back to the last template with which all pods were ready. Make the same"
-                                        + " change in your chart or manifest, or the next deployment undoes it."));
+                                .toCure(
+                                        PodWork.UNDO_ROLLOUT,
+                                        "Go back to the last template with which all pods were ready. Make the same"
+                                            + " change in your chart or manifest, or the next deployment undoes it."));
     }
 
-    private static String toUndoArguments(ObservedPod pod, String revision) {
+    static String toUndoArguments(ObservedPod pod, String revision) {
         return "rollout undo statefulset " + pod.set().name().name()
                 + " --to-revision=\"$(q_kubectl get controllerrevision " + revision + " -o 'jsonpath={.revision}')\"";
     }

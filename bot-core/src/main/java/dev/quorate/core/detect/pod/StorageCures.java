@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What to do about a pod whose data may not follow it. Such a cure takes the place of any advice that ends the pod.
-record StorageCures(ObservedPod pod) {
-    private static final Cure MIGRATE = new Cure.ByHand("Delete no pod, and do not change the template, because that"
-            + " replaces the pods. Stop the clients, save a snapshot, and restore it into a new StatefulSet with"
-            + " volumeClaimTemplates.");
-
+public record StorageCures(ObservedPod pod) {
     /// Names all pods that have the same risk.
     String describeRisk() {
         var names = listAlike().map(ObservedPod::name).toList();
@@ -45,53 +45,148 @@ record StorageCures(ObservedPod pod) {
                 .orElse(change);
     }
 
+    /// `change` is a clause.
+    Cure editChart(String change) {
+        return guardRollout(PodWork.EDIT_CHART.advise(
+                "While the cluster is healthy, save a snapshot, and then " + change + ". That restarts each pod."));
+    }
+
     private Cure adviseFirst() {
         return advise().withPrefix("The repair needs a new pod, which is not safe yet. " + describeRisk() + " ");
     }
 
     Cure advise() {
-        var volume = pod.facts().claim().flatMap(PodFacts.Claim::volume).orElse("");
         return switch (pod.facts().storage()) {
             case CLAIM, UNCHECKED_CLAIM, NETWORK_VOLUME, PINNED_HOST_PATH ->
                 throw new IllegalStateException("this data needs no cure");
-            case HOST_PATH ->
-                pod.set().replicas() == 1 ? pod.node().map(this::pinPod).orElse(MIGRATE) : MIGRATE;
-            case CLAIM_ON_HOST_PATH ->
-                pod.node().map(node -> pinVolume(volume, node)).orElse(MIGRATE);
-            case DELETED_CLAIM -> pod.kubectl("Keep the volume beyond its claim:", PodFacts.retainCommand(volume));
+            case HOST_PATH, CLAIM_ON_HOST_PATH ->
+                pod.findEarlierPlace().map(this::adviseReturn).orElseGet(this::pinHere);
+            case DELETED_CLAIM ->
+                pod.kubectl(PodWork.KEEP_VOLUME, "Keep the volume beyond its claim:", PodFacts.retainCommand(volume()));
             case UNREAD_CLAIM ->
-                new Cure.ByHand("Check that the API server answers, and that my Role may get the claim.");
+                PodWork.CONFIGURE_BOT.advise("Check that the API server answers, and that my Role may get the claim.");
             case UNKNOWN_PLACE, UNKNOWN_KIND ->
                 pod.kubectl(
+                        PodWork.LOOK,
                         "Before you delete a pod or change the template, check that the data would outlive the pod:",
                         "describe statefulset " + pod.set().name().name());
             case ELSEWHERE_IN_NEXT_POD ->
-                new Cure.ByHand("Delete no pod. Give the template the volume, the subPath and"
-                        + " the directories that the pods have now, with no value that changes with each new pod.");
-            case EMPTY_DIR, EPHEMERAL_VOLUME, NO_VOLUME, WAL_LEFT_BEHIND -> MIGRATE;
+                PodWork.EDIT_CHART.advise(
+                        "Delete no pod, and save a snapshot. Then give the template the volume, the subPath and the"
+                                + " directories that the pods have now, with no value that changes with each new pod.");
+            case EMPTY_DIR, EPHEMERAL_VOLUME, NO_VOLUME, WAL_LEFT_BEHIND -> migrate();
         };
     }
 
+    /// Returns the way back to a place of [ObservedPod#findEarlierPlace()].
+    public Cure adviseReturn(String place) {
+        var name = place.substring(place.indexOf('/') + 1);
+        if (place.startsWith("pv/")) {
+            return rebindVolume(name);
+        }
+        return pin(name)
+                .orElseGet(this::migrate)
+                .withPrefix("The earlier data of " + pod.name() + " is on " + name + ". What it has now stays on "
+                        + pod.node().orElseThrow() + ". ");
+    }
+
+    /// While data is missing, it may be on a node that the bot never saw, and a pin would shut that one out.
+    private Cure pinHere() {
+        if (isDataMissing()) {
+            return pod.describe(
+                    "Tie it to no node yet. First look for the missing data in this hostPath on each node:");
+        }
+        return pod.node().flatMap(this::pin).orElseGet(this::migrate);
+    }
+
+    private boolean isDataMissing() {
+        return pod.seen().lineage().continuity().openBreak().isPresent()
+                || pod.host().quorum().flatMap(health -> new Copies(pod.seen(), health).lost()).isPresent();
+    }
+
+    /// The pods share their template, so it can tie only a lone pod.
+    private Optional<Cure> pin(String node) {
+        if (pod.facts().storage() == PodStorage.CLAIM_ON_HOST_PATH) {
+            return Optional.of(pinVolume(node));
+        }
+        return pod.set().replicas() == 1 ? Optional.of(pinPod(node)) : Optional.empty();
+    }
+
+    private Cure migrate() {
+        return new NewStatefulSet(pod.seen())
+                .advise()
+                .withPrefix("Delete no pod, and do not change the template, because that replaces the pods. ");
+    }
+
+    /// A rolling update waits for ever for a pod that is not ready, so a pod that must move is deleted.
     private Cure pinPod(String node) {
-        return pod.kubectl(
-                "Save a snapshot. Then tie the pod to " + node
-                        + ", also in your chart. This restarts etcd on that node:",
+        var patch =
                 "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":"
                         + "{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":"
-                        + select("matchFields", "metadata.name", node) + "}}}}}}'");
+                        + select("matchFields", "metadata.name", node) + "}}}}}}'";
+        var words = (isOn(node) ? "Save a snapshot. Then tie" : "Tie") + " the pod to " + node
+                + ", also in your chart. This restarts etcd on that node:";
+        return PodWork.PIN_POD
+                .on(List.of(pod.name()))
+                .advise(words, List.of(pod.set().kubectl(patch) + moveTo(node)));
     }
 
     /// Kubernetes matches a volume only with a node's labels, and the hostname label need not be the node's name.
-    private Cure pinVolume(String volume, String node) {
+    private Cure pinVolume(String node) {
         var label =
                 pod.set().kubectl("get node " + node + " -o 'jsonpath={.metadata.labels.kubernetes\\.io/hostname}'");
-        return new Cure.ByHand(
-                "Tie the volume to " + node + ". This restarts nothing:",
-                "q_node=$(" + label + ") && "
-                        + pod.set()
-                                .kubectl("patch pv " + volume + " -p '{\"spec\":{\"nodeAffinity\":{\"required\":"
-                                        + select("matchExpressions", "kubernetes.io/hostname", "'\"$q_node\"'")
-                                        + "}}}'"));
+        var patch = pod.set()
+                .kubectl("patch pv " + volume() + " -p '{\"spec\":{\"nodeAffinity\":{\"required\":"
+                        + select("matchExpressions", "kubernetes.io/hostname", "'\"$q_node\"'") + "}}}'");
+        var words = "Tie the volume to " + node
+                + ". This cannot be undone, so skip it if all nodes share that folder. It restarts "
+                + (isOn(node) ? "nothing:" : "etcd on that node:");
+        return (isOn(node) ? PodWork.PIN_VOLUME : PodWork.PIN_POD)
+                .on(List.of(pod.name()))
+                .advise(words, List.of("q_node=$(" + label + ") && " + patch + moveTo(node)));
+    }
+
+    private String moveTo(String node) {
+        return isOn(node) ? "" : " && " + pod.set().kubectl("delete pod " + pod.name() + " --ignore-not-found");
+    }
+
+    private boolean isOn(String node) {
+        return pod.node().equals(Optional.of(node));
+    }
+
+    /// A released volume still has the name of its claim, and binds to the next one of that name once it has lost the
+    /// old one's UID. A claim that is being deleted releases its volume only with its pod. The last line notes that
+    /// a person has chosen the volume, so that the bot does not take the new claim for empty.
+    Cure rebindVolume(String volume) {
+        var claim = pod.facts().claim().orElseThrow().name();
+        var script = new KubectlScript(pod)
+                .add("q_is() { [ \"$(q_kubectl get pv " + volume + " -o \"jsonpath=$1\")\" = \"$2\" ]; }")
+                .require(
+                        "q_is '{.spec.claimRef.namespace}/{.spec.claimRef.name}' "
+                                + pod.set().name().namespace() + "/" + claim,
+                        "The volume " + volume + " is gone, or belongs to another claim. Nothing was changed.")
+                .add("q_kubectl " + PodFacts.retainCommand(volume));
+        if (volume.equals(volume())) {
+            script.add("q_kubectl delete pod " + pod.name(), "q_retry q_is '{.status.phase}' Released", "sleep 10");
+        }
+        return script.add(
+                        "q_kubectl patch pv " + volume
+                                + " -p '{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}'",
+                        "q_new=$(q_kubectl get pvc " + claim + " --ignore-not-found -o 'jsonpath={.spec.volumeName}')",
+                        "if [ \"${q_new:-" + volume + "}\" != " + volume + " ]; then q_kubectl "
+                                + PodFacts.retainCommand("\"$q_new\"") + "; q_kubectl delete pvc " + claim
+                                + " --wait=false; q_kubectl delete pod " + pod.name() + "; fi",
+                        "q_retry q_is '{.status.phase}' Bound",
+                        "q_retry q_kubectl wait --for='jsonpath={.status.phase}=Bound' --timeout=0 pvc/" + claim,
+                        "q_kubectl annotate pvc " + claim + " pv.kubernetes.io/bound-by-controller-")
+                .toCure(
+                        PodWork.REBIND_VOLUME,
+                        "Give " + pod.name() + " the volume " + volume
+                                + " back. Any newer volume of that pod is kept too.");
+    }
+
+    private String volume() {
+        return pod.facts().claim().flatMap(PodFacts.Claim::volume).orElse("");
     }
 
     private static String select(String match, String key, String value) {

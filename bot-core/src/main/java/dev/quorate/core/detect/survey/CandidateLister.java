@@ -220,8 +220,11 @@ record CandidateLister(ClusterState seen) {
                     .filter(unit -> unit.container().isPresent()
                             && unit.onHost("ETCD_DATA_DIR").isEmpty())
                     .flatMap(unit -> unit.setting("ETCD_DATA_DIR"));
-            var former = Optional.ofNullable(seen.lineage().trail().folders().get(host))
-                    .filter(path -> hasLeftFolder(host, path));
+            var former = ObservedPod.at(host, seen)
+                    .map(ObservedPod::findEarlierPlace)
+                    .orElseGet(() -> Optional.ofNullable(
+                                    seen.lineage().trail().folders().get(host))
+                            .filter(path -> hasLeftFolder(host, path)));
             Stream.concat(unmounted.stream(), former.stream())
                     .distinct()
                     .forEach(path -> folders.add(new Candidate(

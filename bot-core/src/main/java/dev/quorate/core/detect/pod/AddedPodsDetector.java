@@ -1,0 +1,94 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodAddress;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Somebody has raised the number of replicas so far that the new pods are a majority. The bot's configuration and its
+/// Role lack them, so it sees only that they are no members.
+public final class AddedPodsDetector implements Detector {
+    public static final Code CODE = new Code(
+            "pods-not-members",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "Clients miss keys after the StatefulSet was scaled up.",
+            "The new pods were never added as members, and have started an empty cluster of their own.",
+            "Hold the new pods, and take the change back.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedPod.all(seen).findFirst().flatMap(AddedPodsDetector::detect).stream()
+                .toList();
+    }
+
+    private static Optional<Finding> detect(ObservedPod pod) {
+        var set = pod.set();
+        var added = IntStream.range(set.firstOrdinal(), set.endOrdinal())
+                .mapToObj(set.name()::podName)
+                .filter(name -> !isKnown(name, pod))
+                .toList();
+        var onlyJoins = pod.isUpdated()
+                && pod.template().setting("ETCD_INITIAL_CLUSTER_STATE").equals(Optional.of("existing"));
+        if (2 * added.size() <= set.replicas() || onlyJoins) {
+            return Optional.empty();
+        }
+        var names = Amounts.list(added);
+        var cures = List.of(hold(added, pod), takeBack(set.replicas() - added.size(), pod));
+        var configure = PodWork.CONFIGURE_BOT.advise(
+                "Add them to `endpoints` in my configuration and to my Role, and restart me.");
+        var isCertain = !pod.seen().lastMemberList().isEmpty();
+        var finding = CODE.inCluster("The StatefulSet has " + set.replicas() + " replicas, but " + names
+                        + (isCertain ? " are no members." : " are not in my configuration."))
+                .meaning("New pods can start an empty cluster of their own, and a Service sends clients to it. What"
+                        + " clients write there does not reach this cluster.")
+                .curedBy(
+                        isCertain
+                                ? cures
+                                : List.of(new Cure.Choice(
+                                        "Did this begin when somebody raised the number of replicas?",
+                                        cures,
+                                        List.of(configure))));
+        return Optional.of(pod.leaveToOperator(finding));
+    }
+
+    private static boolean isKnown(String name, ObservedPod any) {
+        var address = new PodAddress(name, any.set().service(), any.template(), List.of());
+        return any.seen().addresses().stream().anyMatch(host -> address.isOwnName(host.value()))
+                || any.seen().lastMemberList().stream()
+                        .anyMatch(member -> member.name().equals(name) || address.isOwnName(member.where()));
+    }
+
+    private static Cure hold(List<String> added, ObservedPod pod) {
+        var lines = added.stream()
+                .map(name -> pod.set()
+                        .kubectl("set image pod/" + name + " " + pod.template().container() + "="
+                                + PodTemplate.HELD_IMAGE))
+                .toList();
+        return PodWork.HOLD
+                .on(added)
+                .advise("Hold the new pods now. That stops their etcd, and deletes nothing:", lines);
+    }
+
+    private static Cure takeBack(int replicas, ObservedPod pod) {
+        return pod.kubectl(
+                PodWork.SCALE_BACK,
+                "Then take the whole change back, as `helm rollback` does. If only the size was changed:",
+                "scale statefulset " + pod.set().name().name() + " --replicas=" + replicas);
+    }
+}

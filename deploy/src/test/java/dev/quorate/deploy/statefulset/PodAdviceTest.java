@@ -1,0 +1,161 @@
+package dev.quorate.deploy.statefulset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Work by hand on a StatefulSet, and the command that follows it.
+@Tag("programs")
+final class PodAdviceTest {
+    private static final String ADDED = "pods-not-members";
+    private static final String REPLACE = "replace member etcd-1";
+
+    private final RecordedCluster healthy = new RecordedCluster("healthy").allowRepairs();
+    private final RecordedCluster wiped = new RecordedCluster("wiped").allowRepairs();
+
+    @Test
+    void holdsThePodsThatWereAddedToALoneMember() {
+        var answer = setReplicas(healthy.scaleToOne(), 3).diagnose();
+
+        assertThat(answer.finding(ADDED).cures()).satisfiesExactly(
+                hold -> assertThat(hold.podEffect()).contains(PodWork.HOLD.on(List.of("etcd-1", "etcd-2"))),
+                back -> assertThat(back.lines()).singleElement().asString().endsWith("--replicas=1"));
+    }
+
+    @Test
+    void asksBeforeItHoldsUnknownPodsThatMayBeTheQuorum() {
+        setReplicas(healthy.scaleToOne(), 3).etcd.silence(Silence.REFUSED, "etcd-0");
+
+        assertThat(healthy.diagnose().finding(ADDED).cures()).singleElement().isInstanceOf(Cure.Choice.class);
+    }
+
+    @Test
+    void holdsNoAddedPodThatCannotFoundACluster() {
+        assertThat(setReplicas(wiped, 5).diagnose().codes()).doesNotContain(ADDED);
+
+        setReplicas(healthy.scaleToOne(), 3).addFlag("--initial-cluster-state=existing");
+
+        assertThat(healthy.diagnose().codes()).doesNotContain(ADDED);
+    }
+
+    @Test
+    void holdsNoPodThatOnlyTheConfigurationLacks() {
+        setReplicas(healthy.scaleToOne(), 3);
+        Stream.of("etcd-1", "etcd-2").forEach(pod -> healthy.etcd.list(pod, false));
+
+        assertThat(healthy.diagnose().codes()).doesNotContain(ADDED);
+    }
+
+    @Test
+    void keepsTheCommandAfterWorkThatClearsItsWay() {
+        assertThat(useOrderedPolicy(wiped).diagnose().text()).containsSubsequence("--cascade=orphan", REPLACE);
+    }
+
+    @Test
+    void plansTheCommandAfterAHoldOnTheStateThatFollowsIt() {
+        var seen = healthy.observe();
+        var pods = ObservedPod.all(seen).toList();
+        var restart = new Cure.Command("Restart it.", BotCommand.restart(pods.getFirst().host().address()));
+        var advisor = new Advisor(healthy.createPlanner(), seen);
+        var finding = wiped.diagnose().finding("data-wiped");
+        var look = finding.withCures(List.of(pods.get(1).describe("Look:"), restart));
+        var hold = finding.withCures(List.of(pods.get(1).hold("Hold it:"), restart));
+
+        assertThat(advisor.adviseOn(List.of(look)).nextStep()).contains(restart);
+        assertThat(advisor.adviseOn(List.of(hold)).nextStep()).doesNotContain(restart).anyMatch(PodWork.HOLD::isIn);
+    }
+
+    @Test
+    void namesAnOldVersionFirstAndAdvisesNoCureInVain() {
+        useOrderedPolicy(wiped).etcd.run(new Version(3, 3, 11));
+
+        var refusal = wiped.refuse(REPLACE);
+
+        assertThat(refusal.text()).containsSubsequence("3.3.11 has no learners", "OrderedReady", "new StatefulSet");
+        assertThat(refusal.shell()).isEmpty();
+    }
+
+    @Test
+    void takesAStuckRolloutBackBeforeItChangesThePolicy() {
+        useOrderedPolicy(wiped).editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+        assertThat(wiped.refuse(REPLACE).script()).contains("rollout undo").doesNotContain("--cascade=orphan");
+    }
+
+    @Test
+    void aBlockThatFailsSaysWhy() {
+        var script = useOrderedPolicy(wiped).refuse(REPLACE).script();
+        var uid = wiped.observe().pod(RecordedKubernetes.addressOf("etcd-1")).orElseThrow().liveUid().orElseThrow();
+        var kubectl = "kubectl() { case \"$*\" in *' get pod '*) echo " + uid + " ;; *) %s ;; esac; }\n";
+        var rolling = kubectl.formatted("echo '{\"status\": {\"updateRevision\": \"b\"}}'");
+
+        assertThat(paste(rolling + script)).contains("A rollout has begun");
+        assertThat(paste(kubectl.formatted("return 4") + script)).contains("NOT done: status 4");
+    }
+
+    @Test
+    void joinsUnderTheListedNameAndNotTheAdvertisedOne() {
+        wiped.addFlag("--initial-advertise-peer-urls=https://$(POD):2380");
+        wiped.etcd.listAt("etcd-1", "etcd-1.etcd");
+
+        assertThat(findJoinHost()).isEqualTo("etcd-1.etcd");
+    }
+
+    @Test
+    void rebuildsUnderNoBareName() {
+        wiped.addFlag("--initial-advertise-peer-urls=https://$(POD):2380").spreadFault().rememberQuorum();
+        wiped.etcd.listAt("etcd-0", "etcd-0");
+
+        var plan = (Plan) wiped.plan("recover cluster from etcd-0");
+
+        assertThat(plan.steps().stream().flatMap(step -> step.effects().starts().stream()))
+                .isNotEmpty()
+                .allMatch(start -> start.peerUrl().host().contains(".etcd."));
+    }
+
+    @Test
+    void refusesAJoinWhileAnotherMemberIsListedUnderANameThatNoPodResolves() {
+        wiped.etcd.listAt("etcd-0", "etcd-0");
+
+        var refusal = wiped.refuse(REPLACE);
+
+        assertThat(refusal.text()).contains("https://etcd-0:2380, which no other pod can resolve");
+        assertThat(refusal.script()).contains("--peer-urls=https://etcd-0.etcd.store.svc.cluster.local:2380").doesNotContain(PodTemplate.HELD_IMAGE);
+    }
+
+    @Test
+    void believesBareNamesUnderWhichTheClusterWasFounded() {
+        wiped.addFlag("--initial-cluster=etcd-0=https://etcd-0:2380,etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380");
+        ScriptedEtcd.PODS.forEach(pod -> wiped.etcd.listAt(pod, pod));
+
+        assertThat(findJoinHost()).isEqualTo("etcd-1");
+    }
+
+    private String findJoinHost() {
+return ObservedPod.at(RecordedKubernetes.addressOf("etcd-1"), wiped.observe()).orElseThrow().peerUrl().host();
+}
+
+private static String paste(String script) {
+        return Bash.run(new ProcessBuilder("bash", "-c", script + "\necho status $?"));
+    }
+
+    private static RecordedCluster setReplicas(RecordedCluster cluster, int replicas) {
+        return cluster.editDocument("statefulset", set -> set.withObject("/spec").put("replicas", replicas));
+    }
+
+    private static RecordedCluster useOrderedPolicy(RecordedCluster cluster) {
+        return cluster.editDocument("statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"));
+    }
+}

@@ -1,0 +1,107 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
+# The stories in which a change by somebody else has put the data at risk, and only the bot's advice is followed.
+
+advice_stories=(advice-scaled-up advice-scaled-up-known advice-moved-pod advice-old-volumes advice-stuck-policy)
+
+# Prints the commands of each piece of work by hand for a finding of the last diagnosis. Of a question, it takes the yes.
+all_commands_for() { # CODE
+  jq -rs --arg code "$1" 'first(.[].findings[]? | select(.code == $code)).cures[] | .yes[]? // .
+    | select(.kind == "by-hand").lines[]' "$work/diagnosis.json"
+}
+
+paste_opening_holds() {
+  expect "$(sed -n 2,3p <<<"$answer")" 'Run this now'
+  paste_lines "$(sed -n '/Run this now/,/^$/{/^  /p}' <<<"$answer")"
+}
+
+# As Mayastor's chart does for `replicaCount: 3`. The new pods found an empty cluster, and then the old one crashes.
+scale_lone_member_up() {
+  local members
+  members=$(printf 'etcd-%s=http://etcd-%s.etcd.store.svc.cluster.local:2380\n' 0 0 1 1 2 2 | paste -sd,)
+  kubectl patch statefulset etcd --patch="spec: {replicas: 3, template: {spec: {containers: [{name: etcd, env: [
+    {name: ETCD_INITIAL_CLUSTER_STATE, value: new}, {name: ETCD_INITIAL_CLUSTER, value: '$members'}]}]}}}" >/dev/null
+  await has_given_up etcd-0
+}
+
+has_given_up() { [[ $(kubectl logs "$1" 2>&1) == *'member not found'* ]]; } # POD
+
+has_ready_line() { [[ $(kubectl logs "$1" 2>&1) == *'ready to serve client requests'* ]]; } # POD
+
+# Follows HOLD, SCALE_BACK.
+story_advice_scaled_up() {
+  allow_repairs
+  check_setup
+  expect "$checked" 'Do not raise the number of replicas'
+  scale_lone_member_up
+  await finds_among pods-not-members
+  paste_lines "$(all_commands_for pods-not-members)"
+  await finds ''
+}
+
+# The bot has been told of the new pods, so it sees that only new claims serve.
+story_advice_scaled_up_known() {
+  allow_repairs
+  diagnose
+  scale_lone_member_up
+  configure_bot_with_role
+  allow_repairs
+  start_bot_and_listen
+  owed=$(count_writes) replicas=3
+  await advises 'recover cluster from etcd-0'
+  paste_opening_holds
+  rebuild "$advice"
+}
+
+# Follows PIN_POD.
+story_advice_moved_pod() {
+  local node
+  allow_repairs
+  save_snapshot
+  write_keys 100
+  node=$(kubectl get pod etcd-0 -o 'jsonpath={.spec.nodeName}')
+  lab load stop >/dev/null
+  kubectl cordon "$node" >/dev/null
+  kubectl delete pod etcd-0 >/dev/null
+  await has_ready_line etcd-0
+  kubectl uncordon "$node" >/dev/null
+  await finds_among revision-went-back
+  expect "$answer" "ie the pod to $node"
+  [[ $(grep -oE 'ie the pod to node[0-9]' <<<"$answer" | sort -u | wc -l) == 1 ]] || wrong 'the advice also leads to the empty node.'
+  paste_lines "$(all_commands_for revision-went-back)"
+  await finds ''
+}
+
+# Follows HOLD, REBIND_VOLUME.
+story_advice_old_volumes() {
+  allow_repairs
+  save_snapshot
+  write_keys 100
+  lab load stop >/dev/null
+  kubectl delete pvc data-etcd-0 --wait=false >/dev/null
+  kubectl delete pod etcd-0 >/dev/null
+  await has_ready_line etcd-0
+  await finds_among revision-went-back
+  paste_opening_holds
+  diagnose
+  paste_lines "$(sed -n '/( set -eo/,/echo Done )/p' <<<"$answer")"
+  await finds ''
+}
+
+# Follows UNDO_ROLLOUT, MAKE_PARALLEL, PUBLISH_UNREADY.
+story_advice_stuck_policy() {
+  allow_repairs
+  kubectl patch statefulset etcd --type=json \
+    --patch='[{"op": "add", "path": "/spec/template/spec/containers/0/args", "value": ["--no-such-flag"]}]' >/dev/null
+  await finds pod-rollout-stuck
+  follow_check
+}
+
+# Pastes what `quorate check` prints, until it has no more to ask.
+follow_check() {
+  local round
+  for round in 1 2 3 4; do
+    ! check_promises_repairs || return 0
+    paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
+  done
+  wrong "check still finds obstacles:"$'\n'"$checked"
+}
