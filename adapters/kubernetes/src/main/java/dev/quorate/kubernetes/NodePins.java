@@ -9,9 +9,8 @@ import java.util.stream.Stream;
 final class NodePins {
     private static final String HOSTNAME = "kubernetes.io/hostname";
 
-    /// The labels that Kubernetes and the clouds give to whole groups of nodes.
-    private static final Pattern SHARED_LABEL =
-            Pattern.compile("(?i)(.*[/._-])?(zone|region|os|arch|instance-type|(node)?(pool|group))|node-role\\..*");
+    /// The usual labels for whole groups of nodes, as `KEY=VALUE`.
+    private static final Pattern SHARED_LABEL = Pattern.compile("(?i)(.*(zone|region|rack|pool|group|type|class|tier|role)|(.*/)?(os|arch))=.*|.*=(true|yes|enabled|)");
 
     private NodePins() {}
 
@@ -23,8 +22,7 @@ final class NodePins {
                 || (terms.size() == 1
                         && Fields.items(terms.at("/0/matchExpressions"))
                                 .anyMatch(rule -> hasOneValue(rule)
-                                        && !SHARED_LABEL
-                                                .matcher(Fields.text(rule.path("key")))
+                                        && !SHARED_LABEL.matcher(Fields.text(rule.path("key")) + "=" + Fields.text(rule.at("/values/0")))
                                                 .matches()));
     }
 

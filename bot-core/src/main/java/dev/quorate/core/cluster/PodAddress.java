@@ -35,14 +35,14 @@ public record PodAddress(String pod, String service, PodTemplate template, List<
         if (!isOwn(url) || (url.host() + ".").startsWith(pod + "." + service + ".")) {
             return true;
         }
-        var founders = listUrls("ETCD_INITIAL_CLUSTER").toList();
-        var proven = founders.isEmpty()
-                ? members.stream()
-                        .filter(member -> member.voter() && member.started())
-                        .flatMap(member -> member.peerUrls().stream())
-                        .toList()
-                : founders;
-        return proven.size() > 1 && proven.stream().anyMatch(one -> one.host().equals(url.host()));
+        var founders = listUrls("ETCD_INITIAL_CLUSTER").map(Url::host).toList();
+        var voters = members.stream()
+                .filter(member -> member.voter() && member.started())
+                .map(Member::where)
+                .toList();
+        var domain = url.host().substring(pod.length());
+        return (founders.size() > 1 && founders.contains(url.host()))
+                || (voters.size() > 1 && voters.stream().allMatch(host -> host.replaceFirst("^[^.]*", "").equals(domain)));
     }
 
     /// Returns a setting of the template, with those variables of a shell filled in that are known.

@@ -35,7 +35,7 @@ public enum PodStorage {
     }
 
     /// Whether each node has a folder of its own for the data.
-    boolean isOnHostPath() {
+    public boolean isOnHostPath() {
         return this == HOST_PATH || this == PINNED_HOST_PATH || this == CLAIM_ON_HOST_PATH;
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// Every piece of work by hand that the bot advises for a StatefulSet. No guard checks such work, so each piece is
 /// followed by a story on the lab, and `WorkForecast` knows what it leaves behind.
 public enum PodWork {
-    /// Reads or waits, and changes nothing.
+    /// Reads, waits or makes a copy, and changes nothing that etcd uses.
     LOOK,
     /// Repairs a node, a volume, a registry or a Secret.
     REPAIR_OUTSIDE,
@@ -46,7 +46,7 @@ public enum PodWork {
     GIVE_UP_CLAIM,
     REMOVE_MEMBER,
     FIX_PEER_URL,
-    /// Renames or copies files on the volume of a held pod.
+    /// Renames files on the volume of a held pod.
     MOVE_DATA,
     /// Runs the steps of a plan that the bot has no Role for.
     RUN_PLAN,

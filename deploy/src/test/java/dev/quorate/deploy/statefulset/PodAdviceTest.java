@@ -95,6 +95,23 @@ final class PodAdviceTest {
     }
 
     @Test
+    void letsASoundRolloutFinishBeforeItChangesThePolicy() {
+        useOrderedPolicy(healthy).editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+
+        assertThat(healthy.refuse(REPLACE).script()).contains("rollout status").doesNotContain("rollout undo", "--cascade");
+    }
+
+    @Test
+    void emptiesNoSecondPodWhileAnotherIsNoMember() {
+        assertThat(healthy.deleteClaim().diagnose().script()).contains("delete pod etcd-1");
+
+        healthy.etcd.remove("etcd-2");
+        healthy.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        assertThat(healthy.diagnose().script()).contains("Retain").doesNotContain("delete pod etcd-1");
+    }
+
+    @Test
     void aBlockThatFailsSaysWhy() {
         var script = useOrderedPolicy(wiped).refuse(REPLACE).script();
         var uid = wiped.observe().pod(RecordedKubernetes.addressOf("etcd-1")).orElseThrow().liveUid().orElseThrow();
@@ -102,7 +119,7 @@ final class PodAdviceTest {
         var rolling = kubectl.formatted("echo '{\"status\": {\"updateRevision\": \"b\"}}'");
 
         assertThat(paste(rolling + script)).contains("A rollout has begun");
-        assertThat(paste(kubectl.formatted("return 4") + script)).contains("NOT done: status 4");
+        assertThat(paste(kubectl.formatted("return 4") + script)).contains("NOT done");
     }
 
     @Test

@@ -97,7 +97,8 @@ private static final String ON_NODE =
                 HOST_PATH + ", nodeAffinity:{required:{nodeSelectorTerms:[" + ON_NODE + "]}} | CLAIM",
                 HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a']}]}]}} | CLAIM",
                 HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a', 'b']}]}]}} | UNKNOWN_KIND",
-                HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKNOWN_KIND"
+                HOST_PATH + BY_LABEL + "'disktype', values:['ssd']}]}]}} | UNKNOWN_KIND",
+HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKNOWN_KIND"
             })
     void looksAtTheVolumeBehindAClaim(String spec, PodStorage expected) {
         cluster.api.replace(VOLUME, parse("spec:{" + spec + "}").toString());
@@ -118,14 +119,14 @@ private static final String ON_NODE =
         var answer = cluster.diagnose();
 
         assertThat(answer.finding("revision-went-back").plainCures().get(1).lines()).singleElement().asString().contains("[\"node3\"]", "delete pod etcd-0");
-        assertThat(answer.script()).doesNotContain("node1");
+        assertThat(answer.text()).containsSubsequence("If so:", "Tie the pod to node3", "If not:");
     }
 
     @Test
-    void tiesAPodToNoNodeWhileItsDataIsMissingAndNoEarlierNodeIsKnown() {
+    void asksForAnotherNodeBeforeItTiesAPodThatLacksItsData() {
         mount(cluster, HOST_PATH, "/var/lib/etcd/data").scaleToOne().loseWrites();
 
-        assertThat(cluster.diagnose().script()).doesNotContain("patch statefulset");
+        assertThat(cluster.allowRepairs().refuse("restart members").text()).containsSubsequence("on another node?", "NODE", "If not:", "node1");
     }
 
     @Test
@@ -134,6 +135,13 @@ private static final String ON_NODE =
 
         assertThat(cluster.diagnose().text()).containsSubsequence("kubectl get pv/old", "If so:", "patch pv old", "If not:");
         assertThat(cluster.rememberPlace("etcd-0", "pv/disk-1").diagnose().script()).doesNotContain("patch pv");
+    }
+
+    @Test
+    void takesNoPodForMovedBecauseTheBotMayNowReadItsVolume() {
+        cluster.api.replace(VOLUME, parse("spec:{" + HOST_PATH + "}").toString());
+
+        assertThat(cluster.rememberPlace(MIDDLE, "pv/disk-2").diagnose().script()).contains("patch pv disk-2").doesNotContain("delete");
     }
 
     @Test

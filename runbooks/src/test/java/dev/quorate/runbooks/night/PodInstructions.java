@@ -43,9 +43,9 @@ final class PodInstructions {
         return all;
     }
 
-    /// The operator has no backup, and says yes to whatever else is not about a node.
+    /// The operator has no backup and no earlier volume, and says yes to whatever else is not about a node.
     private static boolean isTrue(String question, boolean areNodesComingBack) {
-        return question.contains("node") ? areNodesComingBack : !question.contains("backup of your own");
+        return question.contains("node") ? areNodesComingBack : !question.contains("backup of your own") && !question.contains("kubectl get pv/");
     }
 
     private static Instruction read(Matcher found) {

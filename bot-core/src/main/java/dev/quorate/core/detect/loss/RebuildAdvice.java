@@ -281,7 +281,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                         + ". Copy it first. You can restore that copy with `etcdutl snapshot restore"
                         + " --skip-hash-check`.",
                 inPod.orElse(copy),
-                inPod.map(_ -> PodWork.MOVE_DATA.on(List.of()))));
+                inPod.map(_ -> PodWork.LOOK.on(List.of()))));
     }
 
     /// Beside a cluster that serves, an approval may come too late, so the holds are first.

@@ -41,8 +41,12 @@ public final class AddedPodsDetector implements Detector {
         var set = pod.set();
         var added = IntStream.range(set.firstOrdinal(), set.endOrdinal())
                 .mapToObj(set.name()::podName)
-                .filter(name -> !isKnown(name, pod))
-                .toList();
+                .toList()
+                .reversed()
+                .stream()
+                .takeWhile(name -> !isKnown(name, pod))
+                .toList()
+                .reversed();
         var onlyJoins = pod.isUpdated()
                 && pod.template().setting("ETCD_INITIAL_CLUSTER_STATE").equals(Optional.of("existing"));
         if (2 * added.size() <= set.replicas() || onlyJoins) {
@@ -74,21 +78,25 @@ public final class AddedPodsDetector implements Detector {
                         .anyMatch(member -> member.name().equals(name) || address.isOwnName(member.where()));
     }
 
+    /// Some charts add their new pods as members a little later, and a hold would then cost the quorum.
     private static Cure hold(List<String> added, ObservedPod pod) {
-        var lines = added.stream()
-                .map(name -> pod.set()
-                        .kubectl("set image pod/" + name + " " + pod.template().container() + "="
-                                + PodTemplate.HELD_IMAGE))
-                .toList();
-        return PodWork.HOLD
-                .on(added)
-                .advise("Hold the new pods now. That stops their etcd, and deletes nothing:", lines);
+        var words = "Hold the new pods now. That stops their etcd, and deletes nothing";
+        var holds = added.stream().map(name -> "set image pod/" + name + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
+        if (!pod.host().isUp()) {
+            return PodWork.HOLD.on(added).advise(words + ":", holds.map(pod.set()::kubectl).toList());
+        }
+        var script = new KubectlScript(pod)
+                .defineEtcdctl(pod)
+                .add("q_list=$(q_etcdctl member list)")
+                .require("! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"", "A new pod has become a member. Nothing was changed. Ask diagnose again.");
+        holds.forEach(hold -> script.add("q_kubectl " + hold));
+        return script.toCure(PodWork.HOLD.on(added), words + ".");
     }
 
     private static Cure takeBack(int replicas, ObservedPod pod) {
         return pod.kubectl(
                 PodWork.SCALE_BACK,
-                "Then take the whole change back, as `helm rollback` does. If only the size was changed:",
+                "If they are held, take the whole change back, as `helm rollback` does. The cluster will lack what clients wrote to them. If only the size was changed:",
                 "scale statefulset " + pod.set().name().name() + " --replicas=" + replicas);
     }
 }

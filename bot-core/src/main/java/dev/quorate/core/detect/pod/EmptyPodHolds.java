@@ -51,13 +51,12 @@ public record EmptyPodHolds(ClusterState seen) {
                 .advise(
                         describe(free)
                                 + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
-                                + " Run this now. It keeps etcd stopped in these pods, and deletes nothing:",
+                                + " Run this now" + (empty.size() < free.getFirst().set().replicas() ? "" : ", unless somebody has emptied the cluster on purpose") + ". It keeps etcd stopped in these pods, and deletes nothing:",
                         lines.flatMap(some -> some).toList()));
     }
 
-    /// Beside a quorum, the holds cause an outage. That is worth it only if the lost data can come back: from another
-    /// pod,
-    /// an earlier volume or a restore.
+    /// Beside a quorum, the holds cause an outage. That is worth it only if another pod or a snapshot may have the lost
+    /// data.
     private List<ObservedPod> listEmptyPods() {
         var pods = ObservedPod.all(seen).filter(DownPodDetector::isMeantToRun).toList();
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
@@ -74,13 +73,8 @@ public record EmptyPodHolds(ClusterState seen) {
     }
 
     private boolean canUndoLoss() {
-        return seen.lineage().continuity().openBreak().isPresent()
-                && (seen.catalog()
-                                .undamaged()
-                                .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST)
-                        || ObservedPod.all(seen)
-                                .anyMatch(pod -> pod.findEarlierPlace().isPresent()));
-    }
+        return seen.catalog().undamaged().anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST);
+}
 
     /// After a restore, empty pods come back with the first id of the cluster.
     private boolean isInSecondCluster(ObservedPod pod) {

@@ -27,11 +27,8 @@ final class KubectlScript {
             "q_retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; echo \"Ten minutes"
                     + " were not enough for $1 ${2-}:\"; \"$@\"; }";
 
-    /// Some commands fail without a word, so the script names the last one. bash has it before its variables are filled
-    /// in, so it shows no password.
-    private static final String REPORT_FAILURE =
-            "trap 'q_end=$?; [ $q_end = 0 ] || echo \"NOT done: status $q_end from ${BASH_COMMAND:-the last"
-                    + " command}\"' EXIT";
+    /// kubectl and etcdctl say why they have failed. A test that is silent needs `require` or `q_retry`, which say it.
+    private static final String REPORT_FAILURE = "trap '[ $? = 0 ] || echo \"NOT done, for the reason above.\"' EXIT";
 
     private final ObservedPod pod;
     private final List<String> lines = new ArrayList<>();
@@ -85,9 +82,12 @@ final class KubectlScript {
 
     /// `words` are whole sentences.
     Cure toCure(PodWork work, String words) {
+        return toCure(work.on(List.of(pod.name())), words);
+    }
+
+    Cure toCure(PodWork.Effect effect, String words) {
         add("echo Done )");
-        return work.on(List.of(pod.name()))
-                .advise(words + " Paste all of these lines into bash or zsh at once:", lines);
+        return effect.advise(words + " Paste all of these lines into bash or zsh at once:", lines);
     }
 
     static Cure changeTemplate(ObservedPod pod, String words, String arguments) {

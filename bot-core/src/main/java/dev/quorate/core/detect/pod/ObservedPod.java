@@ -442,9 +442,15 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     public Optional<String> findEarlierPlace() {
         return Optional.ofNullable(seen().lineage().trail().folders().get(host.address()))
                 .filter(place -> place.matches("(pv|node)/[a-z0-9.-]+"))
-                .filter(place ->
-                        facts.liveUid().isPresent() && !facts.findDataPlace().equals(Optional.of(place)))
-                .filter(place -> place.startsWith("pv/") ? facts.claim().isPresent() : node().isPresent());
+                .filter(place -> facts.liveUid().isPresent() && hasLeft(place));
+    }
+
+    /// The kind of place that is noted depends on the bot's rights, so each is compared with its own kind.
+    private boolean hasLeft(String place) {
+        var name = Optional.of(place.substring(place.indexOf('/') + 1));
+        return place.startsWith("pv/")
+                ? facts.claim().filter(claim -> !claim.volume().equals(name)).isPresent()
+                : template().storage().isOnHostPath() && node().isPresent() && !node().equals(name);
     }
 
     /// Returns another pod in which etcdctl can be run.

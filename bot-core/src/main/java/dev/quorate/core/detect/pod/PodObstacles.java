@@ -28,6 +28,12 @@ public record PodObstacles(ObservedPod pod) {
 
     /// `why` is whole sentences.
     public record Obstacle(RefusalCode code, String why, Remedy remedy) {
+        /// Returns this obstacle and its remedy, with the reasons of the others too.
+        Obstacle naming(List<Obstacle> others) {
+            var all = Stream.concat(Stream.of(this), others.stream()).sorted(INCURABLE_FIRST);
+            return new Obstacle(code, all.map(Obstacle::why).distinct().collect(Collectors.joining(" ")), remedy);
+        }
+
         /// Whether only a new StatefulSet is rid of it, so that curing the other obstacles would be in vain.
         public boolean isIncurable() {
             return remedy.cures().stream().anyMatch(PodWork.MOVE_TO_NEW_SET::isIn);
@@ -43,7 +49,7 @@ public record PodObstacles(ObservedPod pod) {
                         .map(cause -> toObstacle(RefusalCode.DATA_UNUSABLE, cause)))
                 .or(this::findMissingPod);
         var isJoining = pod.isHeld() && pod.facts().repair().joinContainers().anyMatch(PodRepairFacts.Ephemeral::isRunning);
-        return state.or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
+        return state.map(found -> found.naming(listForRestart())).or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
                 .or(() -> isJoining
                         ? merge(
                                 List.of(toMisfit("nothing else stops the etcd in its temporary container")),
@@ -54,7 +60,7 @@ public record PodObstacles(ObservedPod pod) {
     /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
         var state = pod.isStranded() ? findLoneFounder().or(this::findFellowFounders) : findUnfitForJoin();
-        return state.or(() -> merge(listForReplacement(), new NewStatefulSet(pod.seen())::toRemedy))
+        return state.map(found -> found.naming(listForReplacement())).or(() -> merge(listForReplacement(), new NewStatefulSet(pod.seen())::toRemedy))
                 .or(this::findRunningScripts);
     }
 
@@ -74,7 +80,7 @@ public record PodObstacles(ObservedPod pod) {
     public List<Obstacle> listForRebuild() {
         var all = new ArrayList<>(listForJoin());
         findRollout().ifPresent(all::remove);
-        findRolloutBeforeRebuild().ifPresent(all::add);
+        unlessPolicyEndsRollout(findRolloutBeforeRebuild()).ifPresent(all::add);
         if (pod.set().replicas() == 1) {
             findOldVersion().ifPresent(all::remove);
             findUnresolvableName().ifPresent(all::remove);
@@ -109,8 +115,7 @@ public record PodObstacles(ObservedPod pod) {
                 new JoinSettings(pod, listMembers()).listMisfits(),
                 List.of(
                         findOldVersion(),
-                        findUnresolvableName(),
-                        findRollout(),
+                        findUnresolvableName(), unlessPolicyEndsRollout(findRollout()),
                         findOrderedPolicy(),
                         findHidingService()));
     }
@@ -371,12 +376,15 @@ public record PodObstacles(ObservedPod pod) {
 
     /// A learner is never ready, and cannot become so without a quorum.
     private Optional<Obstacle> findOrderedPolicy() {
-        return pod.set().isOrdered()
-                ? Optional.of(beforeAskingAgain(
-                        "The StatefulSet has the policy OrderedReady. If another pod were deleted during the repair,"
-                                + " Kubernetes might never create it again, and the quorum would not return.",
-                        new PolicyChange(pod).advise()))
-                : Optional.empty();
+        var change = new PolicyChange(pod);
+        var why = "The StatefulSet has the policy OrderedReady. If another pod were deleted during the repair, Kubernetes might never create it again, and the quorum would not return."
+                + (change.awaitsRollout() ? " A rollout is under way, and must end before the policy is changed." : "");
+        return pod.set().isOrdered() ? Optional.of(beforeAskingAgain(why, change.advise())) : Optional.empty();
+    }
+
+    /// A pause would keep that rollout from ending.
+    private Optional<Obstacle> unlessPolicyEndsRollout(Optional<Obstacle> rollout) {
+        return pod.set().replicas() > 1 && new PolicyChange(pod).awaitsRollout() ? Optional.empty() : rollout;
     }
 
     private Optional<Obstacle> findHidingService() {

@@ -169,7 +169,10 @@ public record PodRepairs(ObservedPod pod) {
                 .filter(health -> !new DataLossCures(host).isDataInDoubt(health))
                 .filter(health -> findObjectionToRemoval(health).isEmpty())
                 .isPresent();
-        if (claim == null || claim.volume().isEmpty() || via.isEmpty() || !canSpare) {
+        var areOthersUp = ObservedPod.all(pod.seen())
+                .filter(other -> !other.name().equals(pod.name()) && DownPodDetector.isMeantToRun(other))
+                .allMatch(other -> other.host().isUp() && other.host().isMember());
+        if (claim == null || claim.volume().isEmpty() || via.isEmpty() || !canSpare || !areOthersUp) {
             return Optional.empty();
         }
         var script = new KubectlScript(pod);

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodStorage;
@@ -69,7 +70,7 @@ public final class PodRiskDetector implements Detector {
                 .flatMap(pod -> Stream.of(
                                 Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnreleased),
                                 detectRecentKill(pod),
-                                detectDeletedClaim(pod).map(loss -> loss.curedBy(new PodRepairs(pod).giveUpClaim().stream().toList())))
+                                detectDeletedClaim(pod).map(loss -> loss.curedBy(adviseNewClaim(pod))))
                         .flatMap(Optional::stream)
                         .map(pod::leaveToOperator));
         // A failed read says nothing about the installation.
@@ -86,6 +87,12 @@ public final class PodRiskDetector implements Detector {
         return Stream.of(ofService, ofPods, ofStorage, ofScripts)
                 .flatMap(found -> found)
                 .toList();
+    }
+
+    /// Only one pod at a time gives up its claim, because two empty pods could found a cluster.
+    private static List<Cure> adviseNewClaim(ObservedPod pod) {
+        var first = ObservedPod.all(pod.seen()).filter(one -> one.facts().storage() == PodStorage.DELETED_CLAIM).findFirst();
+        return first.orElseThrow().name().equals(pod.name()) ? new PodRepairs(pod).giveUpClaim().stream().toList() : List.of();
     }
 
     /// An alarm fails most probes, and has a finding of its own.

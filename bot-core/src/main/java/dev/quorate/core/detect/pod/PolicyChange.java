@@ -8,21 +8,30 @@ import dev.quorate.core.finding.Cure;
 record PolicyChange(ObservedPod pod) {
     /// A new StatefulSet forgets the old template, and would give the new one to every pod. So a rollout ends first.
     Cure advise() {
-        var set = pod.set();
-        return set.partition().isEmpty() || set.currentRevision().equals(set.updateRevision())
-                ? recreate()
-                : endRollout().withPrefix("The policy can be changed only after the rollout that is under way. ");
+        return awaitsRollout() ? endRollout() : recreate();
     }
 
+    boolean awaitsRollout() {
+        var set = pod.set();
+        return set.isOrdered() && set.partition().isPresent() && !set.currentRevision().equals(set.updateRevision());
+    }
+
+    /// Under this policy, no rollout gets past a pod that is broken.
     private Cure endRollout() {
         var set = pod.set();
-        if (ObservedPod.all(pod.seen())
-                .allMatch(other -> other.host().isUp() && other.facts().isReady())) {
+        var broken = ObservedPod.all(pod.seen())
+                .filter(other -> !other.host().isUp())
+                .flatMap(other -> DownPodDetector.findCause(other).stream())
+                .filter(cause -> !DownPodDetector.isPodStarting(cause))
+                .toList();
+        var stuck = broken.stream().flatMap(cause -> cause.cures().stream()).filter(PodWork.UNDO_ROLLOUT::isIn).findFirst();
+        if (stuck.isPresent()) {
+            return stuck.get();
+        }
+        if (broken.isEmpty()) {
             return pod.kubectl(
                     PodWork.LOOK,
-                    pod.isRolloutPending()
-                            ? "Let it finish:"
-                            : "Its partition has paused it. When you have let it go on or taken it back, this ends:",
+                    pod.isRolloutPending() ? "Let it finish:" : "Its partition has paused it. When you have let it go on or taken it back, this ends:",
                     "rollout status statefulset " + name());
         }
         return new KubectlScript(pod)
@@ -31,7 +40,7 @@ record PolicyChange(ObservedPod pod) {
                 .toCure(
                         PodWork.UNDO_ROLLOUT,
                         "Pause it, and go back to the last template with which all pods were ready. This restarts no"
-                                + " pod. After the repair, make the same change in your chart, and set the partition"
+                                + " pod. After the repair, deploy your chart again, and set the partition"
                                 + " back to " + (set.partition().orElseThrow() - set.firstOrdinal()) + ".");
     }
 
@@ -52,8 +61,9 @@ record PolicyChange(ObservedPod pod) {
                 .add(
                         "jq 'del(.status, .metadata.uid, .metadata.resourceVersion) | .spec.podManagementPolicy ="
                                 + " \"Parallel\"' <<<\"$q_set\" >" + file,
-                        "q_kubectl delete statefulset " + name() + " --cascade=orphan",
-                        "q_kubectl create -f " + file,
+                        "q_kubectl delete statefulset " + name() + " --cascade=orphan")
+                .require("q_kubectl create -f " + file, "The pods run without their StatefulSet. Delete none, and create it from " + file + ".")
+                .add(
                         "q_kubectl patch statefulset " + name() + " --type=merge -p \"$(jq -c '{metadata:"
                                 + " {managedFields: .metadata.managedFields}}' " + file + ")\"")
                 .toCure(

@@ -29,9 +29,8 @@ public record RebuildObstacles(ClusterState seen) {
         // Only the first is cured, because that may replace the pod which the commands for the other are meant for.
         return Stream.concat(inState.stream(), inInstallation.stream())
                 .sorted(PodObstacles.INCURABLE_FIRST)
-                .reduce((first, other) ->
-                        new PodObstacles.Obstacle(first.code(), first.why() + " " + other.why(), first.remedy()));
-    }
+                .reduce((first, other) -> first.naming(List.of(other)));
+}
 
     /// A probe kills any member that waits for a quorum, so that says nothing against its pod.
     public static boolean blocksRebuild(Finding hostFault) {

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /// What to do about a pod whose data may not follow it. Such a cure takes the place of any advice that ends the pod.
 public record StorageCures(ObservedPod pod) {
+    /// Takes away the other ways to name a node, which would contradict a new affinity.
+    private static final String UNPIN = "\"nodeName\":null,\"nodeSelector\":{\"kubernetes.io/hostname\":null},";
+
     /// Names all pods that have the same risk.
     String describeRisk() {
         var names = listAlike().map(ObservedPod::name).toList();
@@ -60,7 +63,7 @@ public record StorageCures(ObservedPod pod) {
             case CLAIM, UNCHECKED_CLAIM, NETWORK_VOLUME, PINNED_HOST_PATH ->
                 throw new IllegalStateException("this data needs no cure");
             case HOST_PATH, CLAIM_ON_HOST_PATH ->
-                pod.findEarlierPlace().map(this::adviseReturn).orElseGet(this::pinHere);
+                adviseOnHostPath();
             case DELETED_CLAIM ->
                 pod.kubectl(PodWork.KEEP_VOLUME, "Keep the volume beyond its claim:", PodFacts.retainCommand(volume()));
             case UNREAD_CLAIM ->
@@ -86,17 +89,22 @@ public record StorageCures(ObservedPod pod) {
         }
         return pin(name)
                 .orElseGet(this::migrate)
-                .withPrefix("The earlier data of " + pod.name() + " is on " + name + ". What it has now stays on "
-                        + pod.node().orElseThrow() + ". ");
+                .withPrefix("The earlier data of " + pod.name() + " is on " + name + ". Uncordon that node if it was drained. What the pod has now stays on " + pod.node().orElseThrow() + ". ");
     }
 
-    /// While data is missing, it may be on a node that the bot never saw, and a pin would shut that one out.
-    private Cure pinHere() {
-        if (isDataMissing()) {
-            return pod.describe(
-                    "Tie it to no node yet. First look for the missing data in this hostPath on each node:");
+    /// A pin shuts out every other node, so people first say whether one of those has the data.
+    private Cure adviseOnHostPath() {
+        var here = pod.node().flatMap(this::pin).orElse(null);
+        var earlier = pod.findEarlierPlace().filter(place -> place.startsWith("node/"));
+        if (earlier.isPresent()) {
+            var back = adviseReturn(earlier.get());
+            return here == null ? back : new Cure.Choice("Does " + earlier.get() + " still have the earlier data?", List.of(back), List.of(here));
         }
-        return pod.node().flatMap(this::pin).orElseGet(this::migrate);
+        if (here == null || !isDataMissing()) {
+            return here == null ? migrate() : here;
+        }
+        var back = pin("NODE").orElseThrow().withPrefix("Put that node in place of NODE. ");
+        return new Cure.Choice("Is the missing data in this hostPath on another node?", List.of(back), List.of(here));
     }
 
     private boolean isDataMissing() {
@@ -121,10 +129,10 @@ public record StorageCures(ObservedPod pod) {
     /// A rolling update waits for ever for a pod that is not ready, so a pod that must move is deleted.
     private Cure pinPod(String node) {
         var patch =
-                "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":"
+                "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"template\":{\"spec\":{" + (isOn(node) ? "" : UNPIN) + "\"affinity\":"
                         + "{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":"
                         + select("matchFields", "metadata.name", node) + "}}}}}}'";
-        var words = (isOn(node) ? "Save a snapshot. Then tie" : "Tie") + " the pod to " + node
+        var words = (isOn(node) && !isDataMissing() ? "Save a snapshot. Then tie" : "Tie") + " the pod to " + node
                 + ", also in your chart. This restarts etcd on that node:";
         return PodWork.PIN_POD
                 .on(List.of(pod.name()))
@@ -155,8 +163,8 @@ public record StorageCures(ObservedPod pod) {
     }
 
     /// A released volume still has the name of its claim, and binds to the next one of that name once it has lost the
-    /// old one's UID. A claim that is being deleted releases its volume only with its pod. The last line notes that
-    /// a person has chosen the volume, so that the bot does not take the new claim for empty.
+    /// old one's UID. The pod is deleted last, or its next claim could get an empty volume first. The last line notes
+    /// that a person has chosen the volume, so that the bot does not take the new claim for empty.
     Cure rebindVolume(String volume) {
         var claim = pod.facts().claim().orElseThrow().name();
         var script = new KubectlScript(pod)
@@ -166,17 +174,18 @@ public record StorageCures(ObservedPod pod) {
                                 + pod.set().name().namespace() + "/" + claim,
                         "The volume " + volume + " is gone, or belongs to another claim. Nothing was changed.")
                 .add("q_kubectl " + PodFacts.retainCommand(volume));
+        var release = "q_kubectl patch pv " + volume + " -p '{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}'";
+        var deletePod = "q_kubectl delete pod " + pod.name();
         if (volume.equals(volume())) {
-            script.add("q_kubectl delete pod " + pod.name(), "q_retry q_is '{.status.phase}' Released", "sleep 10");
+            script.add("q_kubectl patch pvc " + claim + " -p '{\"metadata\":{\"finalizers\":null}}'", "q_retry q_is '{.status.phase}' Released", release, deletePod);
+        } else {
+            script.add(
+                    release,
+                    "q_new=$(q_kubectl get pvc " + claim + " --ignore-not-found -o 'jsonpath={.spec.volumeName}')",
+                    "if [ \"${q_new:-" + volume + "}\" != " + volume + " ]; then q_kubectl " + PodFacts.retainCommand("\"$q_new\"")
+                            + "; q_kubectl delete pvc " + claim + " --wait=false; " + deletePod + "; fi");
         }
-        return script.add(
-                        "q_kubectl patch pv " + volume
-                                + " -p '{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}'",
-                        "q_new=$(q_kubectl get pvc " + claim + " --ignore-not-found -o 'jsonpath={.spec.volumeName}')",
-                        "if [ \"${q_new:-" + volume + "}\" != " + volume + " ]; then q_kubectl "
-                                + PodFacts.retainCommand("\"$q_new\"") + "; q_kubectl delete pvc " + claim
-                                + " --wait=false; q_kubectl delete pod " + pod.name() + "; fi",
-                        "q_retry q_is '{.status.phase}' Bound",
+        return script.add("q_retry q_is '{.status.phase}' Bound",
                         "q_retry q_kubectl wait --for='jsonpath={.status.phase}=Bound' --timeout=0 pvc/" + claim,
                         "q_kubectl annotate pvc " + claim + " pv.kubernetes.io/bound-by-controller-")
                 .toCure(
