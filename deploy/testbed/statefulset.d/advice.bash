@@ -87,11 +87,15 @@ story_advice_old_volumes() {
   await finds ''
 }
 
-# Follows UNDO_ROLLOUT, MAKE_PARALLEL, PUBLISH_UNREADY.
+# Follows UNDO_ROLLOUT, MAKE_PARALLEL.
 story_advice_stuck_policy() {
   allow_repairs
-  kubectl patch statefulset etcd --type=json \
-    --patch='[{"op": "add", "path": "/spec/template/spec/containers/0/args", "value": ["--no-such-flag"]}]' >/dev/null
+  kubectl get statefulset etcd -o json \
+    | jq 'del(.status, .metadata.uid, .metadata.resourceVersion) | .spec.podManagementPolicy = "OrderedReady"' >"$work/ordered.json"
+  kubectl delete statefulset etcd --cascade=orphan >/dev/null
+  kubectl create -f "$work/ordered.json" >/dev/null
+  await_rollout
+  lab break etcd-2 stuck-rollout >/dev/null
   await finds pod-rollout-stuck
   follow_check
 }
@@ -99,9 +103,10 @@ story_advice_stuck_policy() {
 # Pastes what `quorate check` prints, until it has no more to ask.
 follow_check() {
   local round
-  for round in 1 2 3 4; do
+  for round in 1 2 3; do
     ! check_promises_repairs || return 0
     paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
+    await_rollout
   done
   wrong "check still finds obstacles:"$'\n'"$checked"
 }

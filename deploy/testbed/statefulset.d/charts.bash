@@ -93,6 +93,7 @@ story_chart_karmada() {
 }
 
 # A rebuild must take the peers' scheme from the cluster, and not from the clients' URLs.
+# Follows MAKE_PARALLEL, PUBLISH_UNREADY.
 story_chart_karmada_claims() {
   allow_repairs
   check_setup

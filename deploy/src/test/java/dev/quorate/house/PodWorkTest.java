@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /// Holds [PodWork] complete: all work by hand for pods is listed there, and a story on the lab follows each piece.
 @Tag("house")
 final class PodWorkTest {
-    private static final Pattern FOLLOWS = Pattern.compile("(?m)^# Follows ([A-Z_, ]+)\\..*\\n(?:#.*\\n)*story_\\w+\\(\\)");
+    private static final Pattern FOLLOWS =
+            Pattern.compile("(?m)^# Follows ([A-Z_, ]+)\\..*\\n(?:#.*\\n)*story_\\w+\\(\\)");
     private static final Pattern CHART_ADVICE = Pattern.compile("\"[^\"\\n]*\\b(your|its) chart\\b[^\"\\n]*\"");
 
     @Test
@@ -45,7 +46,8 @@ final class PodWorkTest {
         var unlisted = Tree.modulesWithMainCode().stream()
                 .flatMap(module -> Tree.javaFiles(module.resolve("src/main")).stream())
                 .filter(file -> CHART_ADVICE.matcher(Tree.text(file)).find())
-                .filter(file -> !file.toString().contains("/detect/pod/") && !Tree.text(file).contains("PodWork."));
+                .filter(file -> !file.toString().contains("/detect/pod/")
+                        && !Tree.text(file).contains("PodWork."));
 
         assertThat(unlisted.map(Path::getFileName).map(Path::toString)).containsExactly("SettingRollout.java");
     }

@@ -10,7 +10,8 @@ final class NodePins {
     private static final String HOSTNAME = "kubernetes.io/hostname";
 
     /// The usual labels for whole groups of nodes, as `KEY=VALUE`.
-    private static final Pattern SHARED_LABEL = Pattern.compile("(?i)(.*(zone|region|rack|pool|group|type|class|tier|role)|(.*/)?(os|arch))=.*|.*=(true|yes|enabled|)");
+    private static final Pattern SHARED_LABEL = Pattern.compile(
+            "(?i)(.*(zone|region|rack|pool|group|type|class|tier|role)|(.*/)?(os|arch))=.*|.*=(true|yes|enabled|)");
 
     private NodePins() {}
 
@@ -22,7 +23,9 @@ final class NodePins {
                 || (terms.size() == 1
                         && Fields.items(terms.at("/0/matchExpressions"))
                                 .anyMatch(rule -> hasOneValue(rule)
-                                        && !SHARED_LABEL.matcher(Fields.text(rule.path("key")) + "=" + Fields.text(rule.at("/values/0")))
+                                        && !SHARED_LABEL
+                                                .matcher(Fields.text(rule.path("key")) + "="
+                                                        + Fields.text(rule.at("/values/0")))
                                                 .matches()));
     }
 

@@ -158,8 +158,8 @@ final class PodHostsTest {
     void datesAClaimOnlyIfItTakesOverNoData(String annotation, String spec, boolean isDated) {
         api.put(
                 "persistentvolumeclaims/data-etcd-1",
-                "{metadata:{uid:'own', creationTimestamp:'2026-03-01T10:00:00Z', annotations:{" + annotation + "}}, spec:{" + spec
-                        + "}}");
+                "{metadata:{uid:'own', creationTimestamp:'2026-03-01T10:00:00Z', annotations:{" + annotation
+                        + "}}, spec:{" + spec + "}}");
 
         assertThat(api.pod().storageCreated().isPresent()).isEqualTo(isDated);
     }

@@ -73,8 +73,10 @@ final class StatefulSetLayoutTest {
     void prefersTheInitialClusterToABareAdvertisedNameAsKcpHasIt() throws KubernetesException {
         var command = "env:[" + POD + "], command:['etcd', '--initial-advertise-peer-urls=http://$(POD):2380'%s]";
 
-        assertThat(firstEndpoint(command.formatted(", '--initial-cluster=etcd-0=http://etcd-0.peers:2380'"))).hasToString("http://etcd-0.peers:2379");
-        assertThat(firstEndpoint(command.formatted(""))).hasToString("http://etcd-0.peers.store.svc.cluster.local:2379");
+        assertThat(firstEndpoint(command.formatted(", '--initial-cluster=etcd-0=http://etcd-0.peers:2380'")))
+                .hasToString("http://etcd-0.peers:2379");
+        assertThat(firstEndpoint(command.formatted("")))
+                .hasToString("http://etcd-0.peers.store.svc.cluster.local:2379");
     }
 
     @Test

@@ -328,7 +328,7 @@ public final class Advisor {
 
     /// Returns the refused command for when the work is done. In a StatefulSet, it must be foreseen to work then.
     private List<Cure> repeatAfter(List<Cure> work, Cure.Command refused) {
-if (work.stream().allMatch(cure -> cure.podEffect().isEmpty())) {
+        if (work.stream().allMatch(cure -> cure.podEffect().isEmpty())) {
             return List.of(refused.afterwards());
         }
         var next = Optional.of(this);
@@ -336,7 +336,7 @@ if (work.stream().allMatch(cure -> cure.podEffect().isEmpty())) {
             next = next.flatMap(advisor -> advisor.after(cure));
         }
         return next.isEmpty() || next.get().leadsNowhere(refused) ? List.of() : List.of(refused.afterwards());
-}
+    }
 
     /// Work by hand may not apply, as when a host does not come back. So a remedy keeps one way that does without it.
     private List<Cure> findAlternative(Remedy remedy, Set<BotCommand> visited) {

@@ -42,7 +42,10 @@ public record PodAddress(String pod, String service, PodTemplate template, List<
                 .toList();
         var domain = url.host().substring(pod.length());
         return (founders.size() > 1 && founders.contains(url.host()))
-                || (voters.size() > 1 && voters.stream().allMatch(host -> host.replaceFirst("^[^.]*", "").equals(domain)));
+                || (voters.size() > 1
+                        && voters.stream()
+                                .allMatch(
+                                        host -> host.replaceFirst("^[^.]*", "").equals(domain)));
     }
 
     /// Returns a setting of the template, with those variables of a shell filled in that are known.

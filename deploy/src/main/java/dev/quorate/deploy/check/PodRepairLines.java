@@ -129,7 +129,13 @@ record PodRepairLines(ClusterState seen) {
                     withPrefix(Amounts.list(blocked) + " would not work. " + cause),
                     cure.lines()
                             .findFirst()
-                            .orElse("only a new StatefulSet cures that" + (lines.isEmpty() ? ". " + new NewStatefulSet(seen).advise().words() : "")),
+                            .orElse("only a new StatefulSet cures that"
+                                    + (lines.isEmpty()
+                                            ? ". "
+                                                    + new NewStatefulSet(seen)
+                                                            .advise()
+                                                            .words()
+                                            : "")),
                     List.of(),
                     cure.lines().skip(1).toList()));
         });

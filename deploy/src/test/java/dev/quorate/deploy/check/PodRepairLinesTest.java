@@ -63,9 +63,17 @@ final class PodRepairLinesTest {
 
         assertThat(check(cluster).stream().filter(line -> line.startsWith("fail")))
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("`replace member`, `recover cluster`", "wal-dir that the next pod", "quorate init"),
-                        line -> assertThat(line).contains("`restart members`", "wal-dir is not").endsWith("only a new StatefulSet cures that"),
-                        line -> assertThat(line).contains(": `recover cluster`, `restore cluster` and `restart members`", "preStop hook"),
+                        line -> assertThat(line)
+                                .contains(
+                                        "`replace member`, `recover cluster`",
+                                        "wal-dir that the next pod",
+                                        "quorate init"),
+                        line -> assertThat(line)
+                                .contains("`restart members`", "wal-dir is not")
+                                .endsWith("only a new StatefulSet cures that"),
+                        line -> assertThat(line)
+                                .contains(
+                                        ": `recover cluster`, `restore cluster` and `restart members`", "preStop hook"),
                         line -> assertThat(line)
                                 .contains(": `replace member`", "`restore cluster` would not", "OrderedReady")
                                 .containsPattern("\\n +q_kubectl delete statefulset"),
@@ -124,7 +132,9 @@ final class PodRepairLinesTest {
 
     @Test
     void a_lone_pod_is_told_not_to_grow_through_its_chart() throws InterruptedException {
-        assertThat(check(cluster.scaleToOne())).anyMatch(line -> line.contains("Do not raise the number of replicas") && line.contains("new StatefulSet"));
+        assertThat(check(cluster.scaleToOne()))
+                .anyMatch(line ->
+                        line.contains("Do not raise the number of replicas") && line.contains("new StatefulSet"));
     }
 
     private static void addObstacles(RecordedCluster cluster) {

@@ -27,10 +27,9 @@ record Answer(String text, List<Finding> findings, List<String> shell) {
         var byHand = cures.filter(Cure.ByHand.class::isInstance).toList();
         assertThat(byHand)
                 .as("commands that PodWork does not list")
-                .noneMatch(cure -> cure.podEffect().isEmpty() && String.join(" ", cure.lines()).contains("kubectl"));
-        return byHand.stream()
-                .flatMap(cure -> cure.lines().stream())
-                .toList();
+                .noneMatch(cure -> cure.podEffect().isEmpty()
+                        && String.join(" ", cure.lines()).contains("kubectl"));
+        return byHand.stream().flatMap(cure -> cure.lines().stream()).toList();
     }
 
     /// The codes of all findings, notes included.

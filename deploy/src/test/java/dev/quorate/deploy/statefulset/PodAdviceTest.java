@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Cure;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.planning.RepairPreflight;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,9 +30,13 @@ final class PodAdviceTest {
     void holdsThePodsThatWereAddedToALoneMember() {
         var answer = setReplicas(healthy.scaleToOne(), 3).diagnose();
 
-        assertThat(answer.finding(ADDED).cures()).satisfiesExactly(
-                hold -> assertThat(hold.podEffect()).contains(PodWork.HOLD.on(List.of("etcd-1", "etcd-2"))),
-                back -> assertThat(back.lines()).singleElement().asString().endsWith("--replicas=1"));
+        assertThat(answer.finding(ADDED).cures())
+                .satisfiesExactly(
+                        hold -> assertThat(hold.podEffect()).contains(PodWork.HOLD.on(List.of("etcd-1", "etcd-2"))),
+                        back -> assertThat(back.lines())
+                                .singleElement()
+                                .asString()
+                                .endsWith("--replicas=1"));
     }
 
     @Test
@@ -68,14 +72,17 @@ final class PodAdviceTest {
     void plansTheCommandAfterAHoldOnTheStateThatFollowsIt() {
         var seen = healthy.observe();
         var pods = ObservedPod.all(seen).toList();
-        var restart = new Cure.Command("Restart it.", BotCommand.restart(pods.getFirst().host().address()));
+        var restart = new Cure.Command(
+                "Restart it.", BotCommand.restart(pods.getFirst().host().address()));
         var advisor = new Advisor(healthy.createPlanner(), seen);
         var finding = wiped.diagnose().finding("data-wiped");
         var look = finding.withCures(List.of(pods.get(1).describe("Look:"), restart));
         var hold = finding.withCures(List.of(pods.get(1).hold("Hold it:"), restart));
 
         assertThat(advisor.adviseOn(List.of(look)).nextStep()).contains(restart);
-        assertThat(advisor.adviseOn(List.of(hold)).nextStep()).doesNotContain(restart).anyMatch(PodWork.HOLD::isIn);
+        assertThat(advisor.adviseOn(List.of(hold)).nextStep())
+                .doesNotContain(restart)
+                .anyMatch(PodWork.HOLD::isIn);
     }
 
     @Test
@@ -90,15 +97,20 @@ final class PodAdviceTest {
 
     @Test
     void takesAStuckRolloutBackBeforeItChangesThePolicy() {
-        useOrderedPolicy(wiped).editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+        useOrderedPolicy(wiped)
+                .editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
         assertThat(wiped.refuse(REPLACE).script()).contains("rollout undo").doesNotContain("--cascade=orphan");
     }
 
     @Test
-    void letsASoundRolloutFinishBeforeItChangesThePolicy() {
-        useOrderedPolicy(healthy).editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+    void letsASoundRolloutFinishBeforeItChangesThePolicy() throws InterruptedException {
+        useOrderedPolicy(healthy)
+                .editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
 
-        assertThat(healthy.refuse(REPLACE).script()).contains("rollout status").doesNotContain("rollout undo", "--cascade");
+        var cases = ((RepairPreflight.Checked) healthy.runPreflight().result()).cases();
+        assertThat(RepairPreflight.ScenarioResult.combine(cases).obstacles().toString())
+                .contains("rollout status")
+                .doesNotContain("rollout undo", "--cascade");
     }
 
     @Test
@@ -114,7 +126,11 @@ final class PodAdviceTest {
     @Test
     void aBlockThatFailsSaysWhy() {
         var script = useOrderedPolicy(wiped).refuse(REPLACE).script();
-        var uid = wiped.observe().pod(RecordedKubernetes.addressOf("etcd-1")).orElseThrow().liveUid().orElseThrow();
+        var uid = wiped.observe()
+                .pod(RecordedKubernetes.addressOf("etcd-1"))
+                .orElseThrow()
+                .liveUid()
+                .orElseThrow();
         var kubectl = "kubectl() { case \"$*\" in *' get pod '*) echo " + uid + " ;; *) %s ;; esac; }\n";
         var rolling = kubectl.formatted("echo '{\"status\": {\"updateRevision\": \"b\"}}'");
 
@@ -132,7 +148,9 @@ final class PodAdviceTest {
 
     @Test
     void rebuildsUnderNoBareName() {
-        wiped.addFlag("--initial-advertise-peer-urls=https://$(POD):2380").spreadFault().rememberQuorum();
+        wiped.addFlag("--initial-advertise-peer-urls=https://$(POD):2380")
+                .spreadFault()
+                .rememberQuorum();
         wiped.etcd.listAt("etcd-0", "etcd-0");
 
         var plan = (Plan) wiped.plan("recover cluster from etcd-0");
@@ -149,30 +167,38 @@ final class PodAdviceTest {
         var refusal = wiped.refuse(REPLACE);
 
         assertThat(refusal.text()).contains("https://etcd-0:2380, which no other pod can resolve");
-        assertThat(refusal.script()).contains("--peer-urls=https://etcd-0.etcd.store.svc.cluster.local:2380").doesNotContain(PodTemplate.HELD_IMAGE);
+        assertThat(refusal.script())
+                .contains("--peer-urls=https://etcd-0.etcd.store.svc.cluster.local:2380")
+                .doesNotContain(PodTemplate.HELD_IMAGE);
     }
 
     @Test
     void believesBareNamesUnderWhichTheClusterWasFounded() {
-        wiped.addFlag("--initial-cluster=etcd-0=https://etcd-0:2380,etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380");
+        wiped.addFlag(
+                "--initial-cluster=etcd-0=https://etcd-0:2380,etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380");
         ScriptedEtcd.PODS.forEach(pod -> wiped.etcd.listAt(pod, pod));
 
         assertThat(findJoinHost()).isEqualTo("etcd-1");
     }
 
     private String findJoinHost() {
-return ObservedPod.at(RecordedKubernetes.addressOf("etcd-1"), wiped.observe()).orElseThrow().peerUrl().host();
-}
+        return ObservedPod.at(RecordedKubernetes.addressOf("etcd-1"), wiped.observe())
+                .orElseThrow()
+                .peerUrl()
+                .host();
+    }
 
-private static String paste(String script) {
+    private static String paste(String script) {
         return Bash.run(new ProcessBuilder("bash", "-c", script + "\necho status $?"));
     }
 
     private static RecordedCluster setReplicas(RecordedCluster cluster, int replicas) {
-        return cluster.editDocument("statefulset", set -> set.withObject("/spec").put("replicas", replicas));
+        return cluster.editDocument(
+                "statefulset", set -> set.withObject("/spec").put("replicas", replicas));
     }
 
     private static RecordedCluster useOrderedPolicy(RecordedCluster cluster) {
-        return cluster.editDocument("statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"));
+        return cluster.editDocument(
+                "statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"));
     }
 }

@@ -26,8 +26,9 @@ final class PodStorageTest {
     private static final String NOT_DURABLE = "pod-data-not-durable";
     private static final String HOST_PATH = "hostPath:{path:'/srv/etcd'}";
     private static final String VOLUME = "/api/v1/persistentvolumes/disk-2";
-    private static final String BY_LABEL = ", nodeAffinity:{required:{nodeSelectorTerms:[{matchExpressions:[{operator:'In', key:";
-private static final String ON_NODE =
+    private static final String BY_LABEL =
+            ", nodeAffinity:{required:{nodeSelectorTerms:[{matchExpressions:[{operator:'In', key:";
+    private static final String ON_NODE =
             "{matchExpressions:[{key:'kubernetes.io/hostname', operator:'In', values:['node2']}]}";
 
     private final RecordedCluster cluster = new RecordedCluster("healthy");
@@ -98,7 +99,7 @@ private static final String ON_NODE =
                 HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a']}]}]}} | CLAIM",
                 HOST_PATH + BY_LABEL + "'example.com/node-id', values:['a', 'b']}]}]}} | UNKNOWN_KIND",
                 HOST_PATH + BY_LABEL + "'disktype', values:['ssd']}]}]}} | UNKNOWN_KIND",
-HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKNOWN_KIND"
+                HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKNOWN_KIND"
             })
     void looksAtTheVolumeBehindAClaim(String spec, PodStorage expected) {
         cluster.api.replace(VOLUME, parse("spec:{" + spec + "}").toString());
@@ -114,11 +115,17 @@ HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKN
 
     @Test
     void leadsAPodThatHasMovedBackToTheNodeWithItsData() {
-        mount(cluster, HOST_PATH, "/var/lib/etcd/data").scaleToOne().loseWrites().rememberPlace("etcd-0", "node/node3");
+        mount(cluster, HOST_PATH, "/var/lib/etcd/data")
+                .scaleToOne()
+                .loseWrites()
+                .rememberPlace("etcd-0", "node/node3");
 
         var answer = cluster.diagnose();
 
-        assertThat(answer.finding("revision-went-back").plainCures().get(1).lines()).singleElement().asString().contains("[\"node3\"]", "delete pod etcd-0");
+        assertThat(answer.finding("revision-went-back").plainCures().get(1).lines())
+                .singleElement()
+                .asString()
+                .contains("[\"node3\"]", "delete pod etcd-0");
         assertThat(answer.text()).containsSubsequence("If so:", "Tie the pod to node3", "If not:");
     }
 
@@ -126,22 +133,27 @@ HOST_PATH + BY_LABEL + "'topology.kubernetes.io/zone', values:['a']}]}]}} | UNKN
     void asksForAnotherNodeBeforeItTiesAPodThatLacksItsData() {
         mount(cluster, HOST_PATH, "/var/lib/etcd/data").scaleToOne().loseWrites();
 
-        assertThat(cluster.allowRepairs().refuse("restart members").text()).containsSubsequence("on another node?", "NODE", "If not:", "node1");
+        assertThat(cluster.allowRepairs().refuse("restart members").text())
+                .containsSubsequence("on another node?", "NODE", "If not:", "node1");
     }
 
     @Test
     void asksForTheEarlierVolumeBeforeAnyRestore() {
         cluster.scaleToOne().loseWrites().rememberPlace("etcd-0", "pv/old");
 
-        assertThat(cluster.diagnose().text()).containsSubsequence("kubectl get pv/old", "If so:", "patch pv old", "If not:");
-        assertThat(cluster.rememberPlace("etcd-0", "pv/disk-1").diagnose().script()).doesNotContain("patch pv");
+        assertThat(cluster.diagnose().text())
+                .containsSubsequence("kubectl get pv/old", "If so:", "patch pv old", "If not:");
+        assertThat(cluster.rememberPlace("etcd-0", "pv/disk-1").diagnose().script())
+                .doesNotContain("patch pv");
     }
 
     @Test
     void takesNoPodForMovedBecauseTheBotMayNowReadItsVolume() {
         cluster.api.replace(VOLUME, parse("spec:{" + HOST_PATH + "}").toString());
 
-        assertThat(cluster.rememberPlace(MIDDLE, "pv/disk-2").diagnose().script()).contains("patch pv disk-2").doesNotContain("delete");
+        assertThat(cluster.rememberPlace(MIDDLE, "pv/disk-2").diagnose().script())
+                .contains("patch pv disk-2")
+                .doesNotContain("delete");
     }
 
     @Test

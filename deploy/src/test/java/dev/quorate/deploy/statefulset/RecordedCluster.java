@@ -2,13 +2,12 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.plan.Planner;
-import dev.quorate.core.cluster.DataTrail;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -19,6 +18,7 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
@@ -55,7 +55,7 @@ public final class RecordedCluster {
     private List<String> pods = ScriptedEtcd.PODS;
     private Optional<Sighting> before = Optional.empty();
     private DataTrail trail = DataTrail.NONE;
-private Optional<RepairAccess> repairs = Optional.empty();
+    private Optional<RepairAccess> repairs = Optional.empty();
     private ChangeLogState changeLog = ChangeLogState.OFF;
 
     /// It takes only dry runs and reviews, and has the scripts.
@@ -259,10 +259,10 @@ private Optional<RepairAccess> repairs = Optional.empty();
     }
 
     Planner createPlanner() {
-return new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
-}
+        return new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
+    }
 
-private static Answer check(Answer answer) {
+    private static Answer check(Answer answer) {
         checkWords(answer.text() + answer.script());
         if (!answer.shell().isEmpty()) {
             Bash.checkSyntax(answer.script());
@@ -293,7 +293,8 @@ private static Answer check(Answer answer) {
                             reader,
                             new Purpose.ForAnswer(
                                     List.of(),
-                                    seen -> seen.with(before).with(seen.lineage().with(trail))
+                                    seen -> seen.with(before)
+                                            .with(seen.lineage().with(trail))
                                             .with(seen.schedule().with(changeLog))),
                             details);
         } catch (InterruptedException e) {

@@ -51,7 +51,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private List<Snapshot> snapshots = List.of();
     private Vitals vitals = Vitals.NONE;
     private String divergent = "";
-private Version version = new Version(3, 6, 17);
+    private Version version = new Version(3, 6, 17);
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -95,7 +95,9 @@ private Version version = new Version(3, 6, 17);
     }
 
     void listAt(String pod, String peerHost) {
-        members.put(pod, new Member(idOf(pod), pod, List.of(new Url("https", peerHost, 2380)), List.of(endpointOf(pod)), false));
+        members.put(
+                pod,
+                new Member(idOf(pod), pod, List.of(new Url("https", peerHost, 2380)), List.of(endpointOf(pod)), false));
     }
 
     void run(Version release) {
@@ -135,16 +137,7 @@ private Version version = new Version(3, 6, 17);
         var leader = 2 * voting.size() > voters.size() ? idOf(voting.getFirst()) : MemberId.NOBODY;
         var isLearner = !voters.contains(pod);
         var status = new EndpointView.Status(
-                CLUSTER,
-                idOf(pod), version,
-                leader,
-                2,
-                600,
-                600,
-                2 * usedBytes,
-                usedBytes,
-                isLearner,
-                REVISION);
+                CLUSTER, idOf(pod), version, leader, 2, 600, 600, 2 * usedBytes, usedBytes, isLearner, REVISION);
         return new EndpointView.Answered(
                 endpoint,
                 evidence,

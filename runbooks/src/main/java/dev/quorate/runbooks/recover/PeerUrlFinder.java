@@ -30,7 +30,11 @@ record PeerUrlFinder(Address host, ClusterState seen) {
                         .filter(url ->
                                 isRoutable(url) && pod.stream().noneMatch(address -> address.isOwnName(url.host())))
                         .findFirst())
-                .or(() -> recordedUrls().filter(this::mayLeadHere).filter(url -> seen.hosts().size() == 1 || pod.stream().allMatch(address -> address.isResolvable(url))).findFirst())
+                .or(() -> recordedUrls()
+                        .filter(this::mayLeadHere)
+                        .filter(url ->
+                                seen.hosts().size() == 1 || pod.stream().allMatch(address -> address.isResolvable(url)))
+                        .findFirst())
                 .or(() -> findDoubtfulUrl().isPresent() ? Optional.empty() : findListenUrl());
     }
 

@@ -45,7 +45,9 @@ final class PodInstructions {
 
     /// The operator has no backup and no earlier volume, and says yes to whatever else is not about a node.
     private static boolean isTrue(String question, boolean areNodesComingBack) {
-        return question.contains("node") ? areNodesComingBack : !question.contains("backup of your own") && !question.contains("kubectl get pv/");
+        return question.contains("node")
+                ? areNodesComingBack
+                : !question.contains("backup of your own") && !question.contains("kubectl get pv/");
     }
 
     private static Instruction read(Matcher found) {

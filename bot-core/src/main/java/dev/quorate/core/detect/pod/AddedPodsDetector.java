@@ -39,14 +39,15 @@ public final class AddedPodsDetector implements Detector {
 
     private static Optional<Finding> detect(ObservedPod pod) {
         var set = pod.set();
-        var added = IntStream.range(set.firstOrdinal(), set.endOrdinal())
-                .mapToObj(set.name()::podName)
-                .toList()
-                .reversed()
-                .stream()
-                .takeWhile(name -> !isKnown(name, pod))
-                .toList()
-                .reversed();
+        var added =
+                IntStream.range(set.firstOrdinal(), set.endOrdinal())
+                        .mapToObj(set.name()::podName)
+                        .toList()
+                        .reversed()
+                        .stream()
+                        .takeWhile(name -> !isKnown(name, pod))
+                        .toList()
+                        .reversed();
         var onlyJoins = pod.isUpdated()
                 && pod.template().setting("ETCD_INITIAL_CLUSTER_STATE").equals(Optional.of("existing"));
         if (2 * added.size() <= set.replicas() || onlyJoins) {
@@ -81,14 +82,19 @@ public final class AddedPodsDetector implements Detector {
     /// Some charts add their new pods as members a little later, and a hold would then cost the quorum.
     private static Cure hold(List<String> added, ObservedPod pod) {
         var words = "Hold the new pods now. That stops their etcd, and deletes nothing";
-        var holds = added.stream().map(name -> "set image pod/" + name + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
+        var holds = added.stream()
+                .map(name -> "set image pod/" + name + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
         if (!pod.host().isUp()) {
-            return PodWork.HOLD.on(added).advise(words + ":", holds.map(pod.set()::kubectl).toList());
+            return PodWork.HOLD
+                    .on(added)
+                    .advise(words + ":", holds.map(pod.set()::kubectl).toList());
         }
         var script = new KubectlScript(pod)
                 .defineEtcdctl(pod)
                 .add("q_list=$(q_etcdctl member list)")
-                .require("! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"", "A new pod has become a member. Nothing was changed. Ask diagnose again.");
+                .require(
+                        "! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"",
+                        "A new pod has become a member. Nothing was changed. Ask diagnose again.");
         holds.forEach(hold -> script.add("q_kubectl " + hold));
         return script.toCure(PodWork.HOLD.on(added), words + ".");
     }
@@ -96,7 +102,8 @@ public final class AddedPodsDetector implements Detector {
     private static Cure takeBack(int replicas, ObservedPod pod) {
         return pod.kubectl(
                 PodWork.SCALE_BACK,
-                "If they are held, take the whole change back, as `helm rollback` does. The cluster will lack what clients wrote to them. If only the size was changed:",
+                "If they are held, take the whole change back, as `helm rollback` does. The cluster will lack what"
+                        + " clients wrote to them. If only the size was changed:",
                 "scale statefulset " + pod.set().name().name() + " --replicas=" + replicas);
     }
 }

@@ -51,7 +51,11 @@ public record EmptyPodHolds(ClusterState seen) {
                 .advise(
                         describe(free)
                                 + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
-                                + " Run this now" + (empty.size() < free.getFirst().set().replicas() ? "" : ", unless somebody has emptied the cluster on purpose") + ". It keeps etcd stopped in these pods, and deletes nothing:",
+                                + " Run this now"
+                                + (empty.size() < free.getFirst().set().replicas()
+                                        ? ""
+                                        : ", unless somebody has emptied the cluster on purpose")
+                                + ". It keeps etcd stopped in these pods, and deletes nothing:",
                         lines.flatMap(some -> some).toList()));
     }
 
@@ -73,8 +77,10 @@ public record EmptyPodHolds(ClusterState seen) {
     }
 
     private boolean canUndoLoss() {
-        return seen.catalog().undamaged().anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST);
-}
+        return seen.catalog()
+                .undamaged()
+                .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST);
+    }
 
     /// After a restore, empty pods come back with the first id of the cluster.
     private boolean isInSecondCluster(ObservedPod pod) {

@@ -10,8 +10,12 @@ import dev.quorate.core.finding.Cure;
 /// The advice for whatever cannot be shown to be safe in the StatefulSet as it is: a restore into a new one. The old
 /// one stays, so nothing is lost if that fails.
 public record NewStatefulSet(ClusterState seen) {
-    private static final String INSTALL = "Install a new StatefulSet of three pods with claims, which has its own name, labels and Service. Run `quorate init` for it, with the old password if there is one.";
-    private static final String RESTORE = " into the snapshot directory of the new cluster, ask `restore cluster` there, and point the clients at it.";
+    private static final String INSTALL =
+            "Install a new StatefulSet of three pods with claims, which has its own name, labels and Service. Run"
+                    + " `quorate init` for it, with the old password if there is one.";
+    private static final String RESTORE =
+            " into the snapshot directory of the new cluster, ask `restore cluster` there, and point the clients at"
+                    + " it.";
 
     public Cure advise() {
         var hasAllData = seen.health() instanceof ClusterHealth.Clear health

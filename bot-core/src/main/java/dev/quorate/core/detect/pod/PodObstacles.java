@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
@@ -48,8 +48,10 @@ public record PodObstacles(ObservedPod pod) {
                         .filter(cause -> !pod.host().isUp() && cause.layer() == Layer.DATA)
                         .map(cause -> toObstacle(RefusalCode.DATA_UNUSABLE, cause)))
                 .or(this::findMissingPod);
-        var isJoining = pod.isHeld() && pod.facts().repair().joinContainers().anyMatch(PodRepairFacts.Ephemeral::isRunning);
-        return state.map(found -> found.naming(listForRestart())).or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
+        var isJoining =
+                pod.isHeld() && pod.facts().repair().joinContainers().anyMatch(PodRepairFacts.Ephemeral::isRunning);
+        return state.map(found -> found.naming(listForRestart()))
+                .or(() -> merge(listForRestart(), new PodRepairs(pod)::restart))
                 .or(() -> isJoining
                         ? merge(
                                 List.of(toMisfit("nothing else stops the etcd in its temporary container")),
@@ -60,7 +62,8 @@ public record PodObstacles(ObservedPod pod) {
     /// For a plan that makes the pod a new member. It names all obstacles in the installation.
     public Optional<Obstacle> findForJoin() {
         var state = pod.isStranded() ? findLoneFounder().or(this::findFellowFounders) : findUnfitForJoin();
-        return state.map(found -> found.naming(listForReplacement())).or(() -> merge(listForReplacement(), new NewStatefulSet(pod.seen())::toRemedy))
+        return state.map(found -> found.naming(listForReplacement()))
+                .or(() -> merge(listForReplacement(), new NewStatefulSet(pod.seen())::toRemedy))
                 .or(this::findRunningScripts);
     }
 
@@ -115,7 +118,8 @@ public record PodObstacles(ObservedPod pod) {
                 new JoinSettings(pod, listMembers()).listMisfits(),
                 List.of(
                         findOldVersion(),
-                        findUnresolvableName(), unlessPolicyEndsRollout(findRollout()),
+                        findUnresolvableName(),
+                        unlessPolicyEndsRollout(findRollout()),
                         findOrderedPolicy(),
                         findHidingService()));
     }
@@ -377,7 +381,8 @@ public record PodObstacles(ObservedPod pod) {
     /// A learner is never ready, and cannot become so without a quorum.
     private Optional<Obstacle> findOrderedPolicy() {
         var change = new PolicyChange(pod);
-        var why = "The StatefulSet has the policy OrderedReady. If another pod were deleted during the repair, Kubernetes might never create it again, and the quorum would not return."
+        var why = "The StatefulSet has the policy OrderedReady. If another pod were deleted during the repair,"
+                + " Kubernetes might never create it again, and the quorum would not return."
                 + (change.awaitsRollout() ? " A rollout is under way, and must end before the policy is changed." : "");
         return pod.set().isOrdered() ? Optional.of(beforeAskingAgain(why, change.advise())) : Optional.empty();
     }

@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -91,8 +91,12 @@ public final class PodRiskDetector implements Detector {
 
     /// Only one pod at a time gives up its claim, because two empty pods could found a cluster.
     private static List<Cure> adviseNewClaim(ObservedPod pod) {
-        var first = ObservedPod.all(pod.seen()).filter(one -> one.facts().storage() == PodStorage.DELETED_CLAIM).findFirst();
-        return first.orElseThrow().name().equals(pod.name()) ? new PodRepairs(pod).giveUpClaim().stream().toList() : List.of();
+        var first = ObservedPod.all(pod.seen())
+                .filter(one -> one.facts().storage() == PodStorage.DELETED_CLAIM)
+                .findFirst();
+        return first.orElseThrow().name().equals(pod.name())
+                ? new PodRepairs(pod).giveUpClaim().stream().toList()
+                : List.of();
     }
 
     /// An alarm fails most probes, and has a finding of its own.

@@ -13,7 +13,9 @@ record PolicyChange(ObservedPod pod) {
 
     boolean awaitsRollout() {
         var set = pod.set();
-        return set.isOrdered() && set.partition().isPresent() && !set.currentRevision().equals(set.updateRevision());
+        return set.isOrdered()
+                && set.partition().isPresent()
+                && !set.currentRevision().equals(set.updateRevision());
     }
 
     /// Under this policy, no rollout gets past a pod that is broken.
@@ -24,14 +26,19 @@ record PolicyChange(ObservedPod pod) {
                 .flatMap(other -> DownPodDetector.findCause(other).stream())
                 .filter(cause -> !DownPodDetector.isPodStarting(cause))
                 .toList();
-        var stuck = broken.stream().flatMap(cause -> cause.cures().stream()).filter(PodWork.UNDO_ROLLOUT::isIn).findFirst();
+        var stuck = broken.stream()
+                .flatMap(cause -> cause.cures().stream())
+                .filter(PodWork.UNDO_ROLLOUT::isIn)
+                .findFirst();
         if (stuck.isPresent()) {
             return stuck.get();
         }
         if (broken.isEmpty()) {
             return pod.kubectl(
                     PodWork.LOOK,
-                    pod.isRolloutPending() ? "Let it finish:" : "Its partition has paused it. When you have let it go on or taken it back, this ends:",
+                    pod.isRolloutPending()
+                            ? "Let it finish:"
+                            : "Its partition has paused it. When you have let it go on or taken it back, this ends:",
                     "rollout status statefulset " + name());
         }
         return new KubectlScript(pod)
@@ -62,10 +69,11 @@ record PolicyChange(ObservedPod pod) {
                         "jq 'del(.status, .metadata.uid, .metadata.resourceVersion) | .spec.podManagementPolicy ="
                                 + " \"Parallel\"' <<<\"$q_set\" >" + file,
                         "q_kubectl delete statefulset " + name() + " --cascade=orphan")
-                .require("q_kubectl create -f " + file, "The pods run without their StatefulSet. Delete none, and create it from " + file + ".")
-                .add(
-                        "q_kubectl patch statefulset " + name() + " --type=merge -p \"$(jq -c '{metadata:"
-                                + " {managedFields: .metadata.managedFields}}' " + file + ")\"")
+                .require(
+                        "q_kubectl create -f " + file,
+                        "The pods run without their StatefulSet. Delete none, and create it from " + file + ".")
+                .add("q_kubectl patch statefulset " + name() + " --type=merge -p \"$(jq -c '{metadata:"
+                        + " {managedFields: .metadata.managedFields}}' " + file + ")\"")
                 .toCure(
                         PodWork.MAKE_PARALLEL,
                         "Create the StatefulSet again with the policy Parallel. Its pods and claims stay. If your chart"

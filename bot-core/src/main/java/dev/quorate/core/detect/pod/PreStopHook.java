@@ -94,7 +94,9 @@ public record PreStopHook(ObservedPod pod) {
         }
         return effect() == Effect.REMOVES_MEMBER
                 ? new NewStatefulSet(pod.seen()).advise().withPrefix("Taking the hook out would run it in each pod. ")
-                : new StorageCures(pod).editChart("take that hook out of your chart").withPrefix("Read the hook, and go on only if it removes no member. ");
+                : new StorageCures(pod)
+                        .editChart("take that hook out of your chart")
+                        .withPrefix("Read the hook, and go on only if it removes no member. ");
     }
 
     /// A container that does not run cannot be asked, but another pod of the same template has the same file.

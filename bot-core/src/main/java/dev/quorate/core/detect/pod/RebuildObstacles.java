@@ -30,7 +30,7 @@ public record RebuildObstacles(ClusterState seen) {
         return Stream.concat(inState.stream(), inInstallation.stream())
                 .sorted(PodObstacles.INCURABLE_FIRST)
                 .reduce((first, other) -> first.naming(List.of(other)));
-}
+    }
 
     /// A probe kills any member that waits for a quorum, so that says nothing against its pod.
     public static boolean blocksRebuild(Finding hostFault) {
