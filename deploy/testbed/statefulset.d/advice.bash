@@ -82,7 +82,6 @@ story_advice_old_volumes() {
   await has_ready_line etcd-0
   await finds_among revision-went-back
   paste_opening_holds
-  diagnose
   paste_lines "$(sed -n '/( set -eo/,/echo Done )/p' <<<"$answer")"
   await finds ''
 }
@@ -102,9 +101,9 @@ story_advice_stuck_policy() {
 
 # Pastes what `quorate check` prints, until it has no more to ask.
 follow_check() {
-  local round
-  for round in 1 2 3; do
-    ! check_promises_repairs || return 0
+  for _ in 1 2 3; do
+    check_setup
+    grep -q 'would not work' <<<"$checked" || return 0
     paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
     await_rollout
   done

@@ -47,13 +47,13 @@ story_hand_image() {
   save_snapshot
   hold_by_hand etcd-1
   await refuses_with 'restore cluster from latest' =IMAGE
-  paste_lines "${printed/=IMAGE/=$image}"
+  paste_lines "$(sed -n "s|=IMAGE|=$image|p" <<<"$printed")"
   rebuild 'restore cluster from latest'
   set_partition 0
   await_rollout
 }
 
-# The run halts at the data of another cluster, and leaves the pod held with its helper.
+# An aborted replacement leaves the pod held with its helper, which shows the data of another cluster.
 # Follows MOVE_DATA.
 story_hand_foreign_data() {
   local etcd volume url=http://127.0.0.1:32379
@@ -69,9 +69,7 @@ story_hand_foreign_data() {
   chown -R --reference="$volume/data" "$volume/foreign"
   rm -r "$volume/data"
   mv "$volume"/{foreign,data}
-  request_plan 'replace member etcd-1'
-  approve_plan
-  [[ $ended == needs-person ]] || wrong "the run is $ended, and has not halted: $answer"
+  stop_at 'replace member etcd-1' 'Add a helper'
   follow_run bob "abort $plan"
   await finds cluster-id-mismatch
   paste_lines "$(commands_for cluster-id-mismatch)"
@@ -200,9 +198,10 @@ ask_new_set() { kubectl exec "$1" -- etcdctl "${@:2}"; } # POD ARGUMENT...
 
 list_keys() { "$@" get '' --from-key --write-out=json | jq -ec .kvs; } # ETCDCTL...
 
-# Sets `printed` to the commands in the refusal: a script, or lines of kubectl.
+# Sets `printed` to the commands in the refusal: a script, or lines of kubectl. It moves the leader if that is advised.
 refuses_with() { # WORDS PART-OF-A-COMMAND
   is_refused "$1" '' || return
+  [[ ! $answer =~ move\ leader\ to\ etcd-[0-2] ]] || { run_plan "${BASH_REMATCH[0]}"; return 1; }
   printed=$(sed -nE '/\( set -e/,/echo Done \)/{p; d}; s/.*(kubectl -n [^`]*).*/\1/p' <<<"$answer")
   [[ $printed == *"$2"* ]]
 }

@@ -81,14 +81,16 @@ record PodStatusParser(String container, Redactor redaction) {
                 .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false));
     }
 
-    /// Whether the claim is filled from a snapshot or a clone, or has a volume that its author has named or that was made
-    /// for another claim. Kubernetes sets the annotation if it has chosen the volume itself, and a provisioner names a
-    /// volume after the UID of its claim.
+    /// Whether the claim is filled from a snapshot or a clone, or has a volume that its author has named or that was
+    /// made for another claim. Kubernetes sets the annotation if it has chosen the volume itself, and a provisioner
+    /// names a volume after the UID of its claim.
     private static boolean takesOverData(JsonNode claim) {
         var spec = claim.path("spec");
         var annotations = claim.at("/metadata/annotations");
         var volume = Fields.text(spec.path("volumeName"));
-return spec.hasNonNull("dataSource") || (volume.matches("pvc-[0-9a-f-]{36}") && !volume.endsWith(Fields.text(claim.at("/metadata/uid")))) || spec.hasNonNull("dataSourceRef")
+        return spec.hasNonNull("dataSource")
+                || (volume.matches("pvc-[0-9a-f-]{36}") && !volume.endsWith(Fields.text(claim.at("/metadata/uid"))))
+                || spec.hasNonNull("dataSourceRef")
                 || (spec.hasNonNull("volumeName") && !annotations.has("pv.kubernetes.io/bound-by-controller"));
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.NewStatefulSet;
@@ -36,7 +37,10 @@ record LastResort(Advisor advisor, ClusterState seen) {
         var why = refusal.map(found ->
                         (found.what() + " " + found.why() + " " + found.remedy().caution()).strip())
                 .orElse("I know of no safe repair yet.");
-        var cure = findUnseenHost().or(this::findPodThatCannotRun).orElseGet(this::adviseWorkByHand);
+        var cure = findUnseenHost()
+                .or(this::findPodThatCannotRun)
+                .or(this::findPodThatIsStopping)
+                .orElseGet(this::adviseWorkByHand);
         return Optional.of(finding.withCures(List.of(cure.withPrefix(why + "\n"))));
     }
 
@@ -56,6 +60,13 @@ record LastResort(Advisor advisor, ClusterState seen) {
                         .findFirst()
                         .map(pod -> pod.describe("I must first see the volume of " + pod.name()
                                 + ". Find out why that pod cannot run:"));
+    }
+
+    private Optional<Cure> findPodThatIsStopping() {
+        return ObservedPod.all(seen)
+                .filter(pod -> pod.isHeld() && pod.facts().isRunning())
+                .findFirst()
+                .map(pod -> PodWork.LOOK.advise("Wait until the hold has stopped etcd in " + pod.name() + "."));
     }
 
     private Cure adviseWorkByHand() {

@@ -91,6 +91,23 @@ class LostClaimsTest {
         assertThat(bot.answer("alice", "diagnose")).contains("without quorum").doesNotContain(PodTemplate.HELD_IMAGE);
     }
 
+    @Test
+    void when_all_claims_are_new_the_holds_are_followed_by_a_restore() throws InterruptedException {
+        stage.saveSnapshot();
+        loseClaims(200, List.of(0, 1, 2));
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .containsSubsequence("Run this now, unless", "kubectl get pv/", "If not:", "restore cluster from");
+        List.of(0, 1, 2).forEach(stage.pods::hold);
+        bot.waitAWhile();
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .containsSubsequence("kubectl get pv/", "If not:", "restore cluster from")
+                .doesNotContain("recover cluster");
+        stage.run("restore cluster from latest", RunState.DONE);
+        stage.assertServesAllWrites(3);
+    }
+
     private void loseClaims(int seconds) throws InterruptedException {
         loseClaims(seconds, List.of(0, 2));
     }

@@ -189,6 +189,11 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                         .isEmpty();
     }
 
+    /// Whether it has served since the loss on a claim that was made after it, and so cannot have the lost data.
+    public boolean hasOnlyDataSinceLoss() {
+        return hasNewClaim() && hasServedSinceLoss();
+    }
+
     /// Whether the cluster has lost data, and this pod has taken part in it since, without that data.
     public boolean hasServedSinceLoss() {
         return Copy.on(host.address(), seen())

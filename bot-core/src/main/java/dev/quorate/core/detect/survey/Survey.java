@@ -156,8 +156,12 @@ public final class Survey {
         var member = bestMember();
         var restore = member.isEmpty() ? restores.stream().findFirst() : findRestoreAheadOf(member.get());
         var lacksWrites = member.isEmpty() || member.get().history() == History.SINCE_LOSS || restore.isPresent();
-        if (lacksWrites && !unreadVolumes().isEmpty()) {
-            return new WayOut.ReadVolume(unreadVolumes().getFirst());
+        var unread = unreadVolumes().stream()
+                .filter(host -> restore.isEmpty()
+                        || !ObservedPod.at(host, seen).orElseThrow().hasOnlyDataSinceLoss())
+                .findFirst();
+        if (lacksWrites && unread.isPresent()) {
+            return new WayOut.ReadVolume(unread.get());
         }
         var again = findRestoreToRepeat(member, restore);
         if (again.isPresent()) {
