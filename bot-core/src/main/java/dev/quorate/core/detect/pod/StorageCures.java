@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.cluster.PodWork;
@@ -62,8 +62,7 @@ public record StorageCures(ObservedPod pod) {
         return switch (pod.facts().storage()) {
             case CLAIM, UNCHECKED_CLAIM, NETWORK_VOLUME, PINNED_HOST_PATH ->
                 throw new IllegalStateException("this data needs no cure");
-            case HOST_PATH, CLAIM_ON_HOST_PATH ->
-                adviseOnHostPath();
+            case HOST_PATH, CLAIM_ON_HOST_PATH -> adviseOnHostPath();
             case DELETED_CLAIM ->
                 pod.kubectl(PodWork.KEEP_VOLUME, "Keep the volume beyond its claim:", PodFacts.retainCommand(volume()));
             case UNREAD_CLAIM ->
@@ -89,7 +88,9 @@ public record StorageCures(ObservedPod pod) {
         }
         return pin(name)
                 .orElseGet(this::migrate)
-                .withPrefix("The earlier data of " + pod.name() + " is on " + name + ". Uncordon that node if it was drained. What the pod has now stays on " + pod.node().orElseThrow() + ". ");
+                .withPrefix("The earlier data of " + pod.name() + " is on " + name
+                        + ". Uncordon that node if it was drained. What the pod has now stays on "
+                        + pod.node().orElseThrow() + ". ");
     }
 
     /// A pin shuts out every other node, so people first say whether one of those has the data.
@@ -98,7 +99,10 @@ public record StorageCures(ObservedPod pod) {
         var earlier = pod.findEarlierPlace().filter(place -> place.startsWith("node/"));
         if (earlier.isPresent()) {
             var back = adviseReturn(earlier.get());
-            return here == null ? back : new Cure.Choice("Does " + earlier.get() + " still have the earlier data?", List.of(back), List.of(here));
+            return here == null
+                    ? back
+                    : new Cure.Choice(
+                            "Does " + earlier.get() + " still have the earlier data?", List.of(back), List.of(here));
         }
         if (here == null || !isDataMissing()) {
             return here == null ? migrate() : here;
@@ -109,7 +113,10 @@ public record StorageCures(ObservedPod pod) {
 
     private boolean isDataMissing() {
         return pod.seen().lineage().continuity().openBreak().isPresent()
-                || pod.host().quorum().flatMap(health -> new Copies(pod.seen(), health).lost()).isPresent();
+                || pod.host()
+                        .quorum()
+                        .flatMap(health -> new Copies(pod.seen(), health).lost())
+                        .isPresent();
     }
 
     /// The pods share their template, so it can tie only a lone pod.
@@ -128,10 +135,10 @@ public record StorageCures(ObservedPod pod) {
 
     /// A rolling update waits for ever for a pod that is not ready, so a pod that must move is deleted.
     private Cure pinPod(String node) {
-        var patch =
-                "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"template\":{\"spec\":{" + (isOn(node) ? "" : UNPIN) + "\"affinity\":"
-                        + "{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":"
-                        + select("matchFields", "metadata.name", node) + "}}}}}}'";
+        var patch = "patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"template\":{\"spec\":{"
+                + (isOn(node) ? "" : UNPIN) + "\"affinity\":"
+                + "{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":"
+                + select("matchFields", "metadata.name", node) + "}}}}}}'";
         var words = (isOn(node) && !isDataMissing() ? "Save a snapshot. Then tie" : "Tie") + " the pod to " + node
                 + ", also in your chart. This restarts etcd on that node:";
         return PodWork.PIN_POD
@@ -162,9 +169,9 @@ public record StorageCures(ObservedPod pod) {
         return pod.node().equals(Optional.of(node));
     }
 
-    /// A released volume still has the name of its claim, and binds to the next one of that name once it has lost the
-    /// old one's UID. The pod is deleted last, or its next claim could get an empty volume first. The last line notes
-    /// that a person has chosen the volume, so that the bot does not take the new claim for empty.
+    /// A released volume keeps the name of its claim. Without the old UID, it binds to the next such claim.
+    /// The pod is deleted last, or its next claim could get an empty volume first. The last line notes that
+    /// a person has chosen the volume, so that the bot does not take the new claim for empty.
     Cure rebindVolume(String volume) {
         var claim = pod.facts().claim().orElseThrow().name();
         var script = new KubectlScript(pod)
@@ -174,18 +181,25 @@ public record StorageCures(ObservedPod pod) {
                                 + pod.set().name().namespace() + "/" + claim,
                         "The volume " + volume + " is gone, or belongs to another claim. Nothing was changed.")
                 .add("q_kubectl " + PodFacts.retainCommand(volume));
-        var release = "q_kubectl patch pv " + volume + " -p '{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}'";
+        var release = "q_kubectl patch pv " + volume
+                + " -p '{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}'";
         var deletePod = "q_kubectl delete pod " + pod.name();
         if (volume.equals(volume())) {
-            script.add("q_kubectl patch pvc " + claim + " -p '{\"metadata\":{\"finalizers\":null}}'", "q_retry q_is '{.status.phase}' Released", release, deletePod);
+            script.add(
+                    "q_kubectl patch pvc " + claim + " -p '{\"metadata\":{\"finalizers\":null}}'",
+                    "q_retry q_is '{.status.phase}' Released",
+                    release,
+                    deletePod);
         } else {
             script.add(
                     release,
                     "q_new=$(q_kubectl get pvc " + claim + " --ignore-not-found -o 'jsonpath={.spec.volumeName}')",
-                    "if [ \"${q_new:-" + volume + "}\" != " + volume + " ]; then q_kubectl " + PodFacts.retainCommand("\"$q_new\"")
-                            + "; q_kubectl delete pvc " + claim + " --wait=false; " + deletePod + "; fi");
+                    "if [ \"${q_new:-" + volume + "}\" != " + volume + " ]; then q_kubectl "
+                            + PodFacts.retainCommand("\"$q_new\"") + "; q_kubectl delete pvc " + claim
+                            + " --wait=false; " + deletePod + "; fi");
         }
-        return script.add("q_retry q_is '{.status.phase}' Bound",
+        return script.add(
+                        "q_retry q_is '{.status.phase}' Bound",
                         "q_retry q_kubectl wait --for='jsonpath={.status.phase}=Bound' --timeout=0 pvc/" + claim,
                         "q_kubectl annotate pvc " + claim + " pv.kubernetes.io/bound-by-controller-")
                 .toCure(
