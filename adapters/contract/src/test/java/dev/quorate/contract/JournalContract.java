@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
@@ -262,7 +263,7 @@ public abstract class JournalContract {
                     Map.entry(ClusterName.class, () -> new ClusterName(word())),
                     Map.entry(Target.class, () -> new Target(word())),
                     Map.entry(RunId.class, () -> FIRST),
-                    // A store keeps neither this code nor that of a halt.
+                    // A store keeps neither this code, nor that of a halt, nor the effect of a cure.
                     Map.entry(RefusalCode.class, () -> RefusalCode.UNSPECIFIED),
                     Map.entry(Url.class, () -> new Url(oneOf("http", "https"), word(), 1 + random.nextInt(65535))),
                     Map.entry(Quorum.class, this::quorum),
@@ -312,7 +313,10 @@ public abstract class JournalContract {
                 Arrays.stream(generic.getActualTypeArguments()).forEach(part -> addBelow(part, found));
             } else if (type instanceof Class<?> shape && shape.isSealed()) {
                 Arrays.stream(shape.getPermittedSubclasses()).forEach(part -> addBelow(part, found));
-            } else if (type instanceof Class<?> shape && shape.isRecord() && found.add(shape)) {
+            } else if (type instanceof Class<?> shape
+                    && shape.isRecord()
+                    && shape != PodWork.Effect.class
+                    && found.add(shape)) {
                 Arrays.stream(shape.getRecordComponents()).forEach(part -> addBelow(part.getGenericType(), found));
             }
         }
@@ -382,7 +386,9 @@ public abstract class JournalContract {
 
         private Object collection(Class<?> shape, Type... parts) {
             if (shape == Optional.class) {
-                return !parts[0].equals(HaltCode.class) && random.nextBoolean()
+                return !parts[0].equals(HaltCode.class)
+                                && !parts[0].equals(PodWork.Effect.class)
+                                && random.nextBoolean()
                         ? Optional.of(value(parts[0]))
                         : Optional.empty();
             }

@@ -158,6 +158,7 @@ public final class Advisor {
                         held)
                 : refusal.remedy().withCures(cures);
         if (advice.first().isEmpty()
+                || repeatsWorkOnPods(advice.nextStep(), cures)
                 || advice.nextStep().stream().anyMatch(cure -> cure.startsAnyOf(held))
                 || cures.stream().anyMatch(cure -> isSameCure(advice.nextStep().getFirst(), cure))) {
             return new Refusal(refusal.code(), refusal.what(), refusal.why(), own);
@@ -361,6 +362,19 @@ public final class Advisor {
         return findRefusal(command.request())
                 .filter(refusal -> !PlanByHand.isOfferedBy(refusal, seen))
                 .isPresent();
+    }
+
+    /// A block that has replaced a pod fails if it is pasted a second time.
+    private static boolean repeatsWorkOnPods(List<Cure> nextStep, List<Cure> own) {
+        var printed = own.stream().flatMap(cure -> cure.lines().stream()).toList();
+        var work = nextStep.stream()
+                .filter(cure -> !cure.isCommand(BotCommand.DIAGNOSE))
+                .toList();
+        return work.stream()
+                        .allMatch(cure -> cure.podEffect().isPresent()
+                                && !cure.lines().isEmpty()
+                                && printed.containsAll(cure.lines()))
+                && !work.isEmpty();
     }
 
     /// Whether `next` is this cure again, at most with an introduction.

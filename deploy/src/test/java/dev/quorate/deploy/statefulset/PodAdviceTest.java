@@ -124,6 +124,12 @@ final class PodAdviceTest {
     }
 
     @Test
+    void printsABlockOnceIfTheRefusalAndTheDiagnosisBothHaveIt() {
+        assertThat(useOrderedPolicy(wiped.deleteClaim()).adviseAfter(REPLACE).script())
+                .containsOnlyOnce("delete pod etcd-1");
+    }
+
+    @Test
     void aBlockThatFailsSaysWhy() {
         var script = useOrderedPolicy(wiped).refuse(REPLACE).script();
         var uid = wiped.observe()

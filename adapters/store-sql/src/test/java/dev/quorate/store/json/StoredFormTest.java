@@ -3,6 +3,7 @@ package dev.quorate.store.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
@@ -63,6 +64,15 @@ final class StoredFormTest {
         assertThat(json.write("the notice", StoredForm.of(usual))).doesNotContain("keepStopped");
         assertThat(json.read("the notice", json.write("the notice", StoredForm.of(held))))
                 .isEqualTo(StoredForm.of(held));
+    }
+
+    @Test
+    void work_on_pods_reads_back_equal_without_its_effect() {
+        var remedy = Remedy.of(PodWork.HOLD.advise("Hold it:", "kubectl"));
+        var notice = StoredForm.of(new Notice.Refused(new Refusal(REFUSAL.code(), "No.", "Late.", remedy)));
+
+        assertThat(json.write("the notice", notice)).doesNotContainIgnoringCase("effect");
+        assertThat(json.read("the notice", json.write("the notice", notice))).isEqualTo(notice);
     }
 
     @Test

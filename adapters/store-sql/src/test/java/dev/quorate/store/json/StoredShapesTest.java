@@ -72,6 +72,7 @@ final class StoredShapesTest {
     private static Stream<RecordComponent> storedComponents(Class<?> shape) {
         return Arrays.stream(shape.getRecordComponents())
                 .filter(part -> part.getType() != RefusalCode.class
+                        && !part.getName().equals("podEffect")
                         && !(shape == Notice.RunChanged.class && part.getName().equals("halt")));
     }
 }

@@ -56,6 +56,7 @@ import dev.quorate.core.detect.load.SlowNetworkDetector;
 import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.loss.InconsistencyDetector;
 import dev.quorate.core.detect.loss.SplitClusterDetector;
+import dev.quorate.core.detect.pod.AddedPodsDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.start.RepairLeftoverDetector;
@@ -86,6 +87,7 @@ final class OrdinaryLifeTest {
             JsonGatewayDetector.class,
             UnreachableHostDetector.class,
             DownMemberDetector.class,
+            AddedPodsDetector.class,
             DownPodDetector.class,
             PodRiskDetector.class,
             ReadyNotificationCause.WhileUpDetector.class,
