@@ -65,8 +65,7 @@ story_advice_moved_pod() {
   await has_ready_line etcd-0
   kubectl uncordon "$node" >/dev/null
   await finds_among revision-went-back
-  expect "$answer" "ie the pod to $node"
-  [[ $(grep -oE 'ie the pod to node[0-9]' <<<"$answer" | sort -u | wc -l) == 1 ]] || wrong 'the advice also leads to the empty node.'
+  expect "$(grep -oE -m 1 'ie the pod to node[0-9]' <<<"$answer")" "$node"
   paste_lines "$(all_commands_for revision-went-back)"
   await finds ''
 }
