@@ -105,14 +105,11 @@ public record EmptyPodHolds(ClusterState seen) {
     }
 
     /// With the policy OrderedReady, Kubernetes makes no pod behind one that is held or not ready.
-    private boolean canAppear(ObservedPod pod, List<ObservedPod> empty) {
+    private static boolean canAppear(ObservedPod pod, List<ObservedPod> empty) {
         return pod.facts().ordinal() < pod.set().endOrdinal()
-                && !(pod.set().isOrdered()
-                        && ObservedPod.all(seen)
-                                .filter(other ->
-                                        other.facts().ordinal() < pod.facts().ordinal())
-                                .anyMatch(other ->
-                                        empty.contains(other) || !other.facts().isReady()));
+                && pod.listPredecessors()
+                        .noneMatch(
+                                other -> empty.contains(other) || !other.facts().isReady());
     }
 
     private static boolean hasItsNewPod(ObservedPod pod) {

@@ -458,6 +458,11 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 : template().storage().isOnHostPath() && node().isPresent() && !node().equals(name);
     }
 
+    /// Returns the pods that must be ready before Kubernetes makes this one. They are none under the policy Parallel.
+    Stream<ObservedPod> listPredecessors() {
+        return all(seen()).filter(other -> set().isOrdered() && other.facts.ordinal() < facts.ordinal());
+    }
+
     /// Returns another pod in which etcdctl can be run.
     Optional<ObservedPod> findHealthyPeer() {
         return all(seen())

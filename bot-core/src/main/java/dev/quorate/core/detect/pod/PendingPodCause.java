@@ -82,9 +82,7 @@ final class PendingPodCause implements PodCause {
                     .meaning("Scaling down removes no member, so it still counts toward the quorum.")
                     .curedBy(scaleUp(pod)));
         }
-        var blocker = ObservedPod.all(pod.seen())
-                .filter(other ->
-                        set.isOrdered() && other.facts().ordinal() < pod.facts().ordinal())
+        var blocker = pod.listPredecessors()
                 .filter(other -> !other.hasStatus(PodFacts.Status::isReady))
                 .findFirst();
         if (blocker.isPresent()) {

@@ -322,9 +322,7 @@ public record PodObstacles(ObservedPod pod) {
     }
 
     private Optional<Obstacle> findEarlierUnready() {
-        return ObservedPod.all(pod.seen())
-                .filter(other -> pod.set().isOrdered()
-                        && other.facts().ordinal() < pod.facts().ordinal())
+        return pod.listPredecessors()
                 .filter(other -> !other.hasStatus(PodFacts.Status::isReady))
                 .findFirst()
                 .map(other -> new Obstacle(
