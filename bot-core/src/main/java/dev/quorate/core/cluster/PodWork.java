@@ -4,8 +4,8 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
 
-/// Every piece of work by hand that the bot advises for a StatefulSet. No guard checks such work, so each piece is
-/// followed by a story on the lab, and `WorkForecast` knows what it leaves behind.
+/// The work by hand that the bot advises for a StatefulSet, apart from edits of etcd's settings. No guard checks such
+/// work, so each piece needs a story on the lab. `WorkForecast` says for which pieces the next state can be foreseen.
 public enum PodWork {
     /// Reads, waits or makes a copy, and changes nothing that etcd uses.
     LOOK,

@@ -45,7 +45,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     public Remedy adviseOnPods(Ask ask, ClusterState seen) {
         return Remedy.of(PodWork.EDIT_CHART.advise(
                 "Save a snapshot first. Then renew the certificates in their Secret, or through your chart."
-                        + " Keep their authority."));
+                        + " Keep the same CA."));
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class AddedPodsDetector implements Detector {
                 "Add them to `endpoints` in my configuration and to my Role, and restart me.");
         var isCertain = !pod.seen().lastMemberList().isEmpty();
         var finding = CODE.inCluster("The StatefulSet has " + set.replicas() + " replicas, but " + names
-                        + (isCertain ? " are no members." : " are not in my configuration."))
+                        + (isCertain ? " are not members." : " are not in my configuration."))
                 .meaning("New pods can start an empty cluster of their own, and a Service sends clients to it. What"
                         + " clients write there does not reach this cluster.")
                 .curedBy(

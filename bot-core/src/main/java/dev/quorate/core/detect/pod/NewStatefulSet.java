@@ -14,8 +14,8 @@ public record NewStatefulSet(ClusterState seen) {
             "Install a new StatefulSet of three pods with claims, which has its own name, labels and Service. Run"
                     + " `quorate init` for it, with the old password if there is one.";
     private static final String RESTORE =
-            " into the snapshot directory of the new cluster, ask `restore cluster` there, and point the clients at"
-                    + " it.";
+            " into the snapshot directory of the new cluster. Ask `restore cluster from FILE` there, with the name of"
+                    + " that file, and then point the clients at the new Service.";
 
     public Cure advise() {
         var hasAllData = seen.health() instanceof ClusterHealth.Clear health
