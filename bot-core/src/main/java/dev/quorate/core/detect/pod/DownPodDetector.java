@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
@@ -57,9 +57,7 @@ public final class DownPodDetector implements Detector {
     /// Whether the finding is about an empty pod that has to be held. It would take its old id at its next restart.
     public static boolean isEmptyPodToHold(Finding finding) {
         return finding.code().equals(WipedDataCause.DATA_WIPED)
-                && finding.cures().stream()
-                        .flatMap(cure -> cure.lines().stream())
-                        .anyMatch(line -> line.contains(PodTemplate.HELD_IMAGE));
+                && finding.cures().stream().anyMatch(PodWork.HOLD::isIn);
     }
 
     static Optional<Finding> findCause(ObservedPod pod) {
