@@ -125,8 +125,9 @@ final class PodAdviceTest {
 
     @Test
     void printsABlockOnceIfTheRefusalAndTheDiagnosisBothHaveIt() {
-        assertThat(useOrderedPolicy(wiped.deleteClaim()).adviseAfter(REPLACE).script())
-                .containsOnlyOnce("delete pod etcd-1");
+        wiped.deleteClaim().spreadFault().rememberQuorum();
+
+        assertThat(wiped.adviseAfter("recover cluster from etcd-0").script()).containsOnlyOnce("delete pod etcd-1");
     }
 
     @Test
