@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
 # The stories in which a change by somebody else has put the data at risk, and only the bot's advice is followed.
 
-advice_stories=(advice-scaled-up advice-scaled-up-known advice-moved-pod advice-old-volumes advice-stuck-policy)
+advice_stories=(advice-scaled-up advice-scaled-up-alive advice-scaled-up-known advice-moved-pod advice-moved-claim
+  advice-old-volumes advice-stuck-policy advice-broken-policy)
 
 # Prints the commands of each piece of work by hand for a finding of the last diagnosis. Of a question, it takes the yes.
 all_commands_for() { # CODE
@@ -9,18 +10,19 @@ all_commands_for() { # CODE
     | select(.kind == "by-hand").lines[]' "$work/diagnosis.json"
 }
 
+has_opening_holds() { diagnose && [[ $answer == *'Run this now'* ]]; }
+
 paste_opening_holds() {
   expect "$(sed -n 2,3p <<<"$answer")" 'Run this now'
   paste_lines "$(sed -n '/Run this now/,/^$/{/^  /p}' <<<"$answer")"
 }
 
-# As Mayastor's chart does for `replicaCount: 3`. The new pods found an empty cluster, and then the old one crashes.
+# As Mayastor's chart does for `replicaCount: 3`. The new pods found an empty cluster.
 scale_lone_member_up() {
   local members
   members=$(printf 'etcd-%s=http://etcd-%s.etcd.store.svc.cluster.local:2380\n' 0 0 1 1 2 2 | paste -sd,)
   kubectl patch statefulset etcd --patch="spec: {replicas: 3, template: {spec: {containers: [{name: etcd, env: [
     {name: ETCD_INITIAL_CLUSTER_STATE, value: new}, {name: ETCD_INITIAL_CLUSTER, value: '$members'}]}]}}}" >/dev/null
-  await has_given_up etcd-0
 }
 
 has_given_up() { [[ $(kubectl logs "$1" 2>&1) == *'member not found'* ]]; } # POD
@@ -33,7 +35,21 @@ story_advice_scaled_up() {
   check_setup
   expect "$checked" 'Do not raise the number of replicas'
   scale_lone_member_up
+  await has_given_up etcd-0
   await finds_among pods-not-members
+  paste_lines "$(all_commands_for pods-not-members)"
+  await finds ''
+}
+
+# The rollout does not reach the old pod, so two clusters serve.
+# Follows HOLD, SCALE_BACK.
+story_advice_scaled_up_alive() {
+  allow_repairs
+  set_partition 1
+  scale_lone_member_up
+  await has_ready_line etcd-2
+  await finds_among pods-not-members
+  expect "$answer" 'member list'
   paste_lines "$(all_commands_for pods-not-members)"
   await finds ''
 }
@@ -43,6 +59,7 @@ story_advice_scaled_up_known() {
   allow_repairs
   diagnose
   scale_lone_member_up
+  await has_given_up etcd-0
   configure_bot_with_role
   allow_repairs
   start_bot_and_listen
@@ -54,8 +71,24 @@ story_advice_scaled_up_known() {
 
 # Follows PIN_POD.
 story_advice_moved_pod() {
-  local node
   allow_repairs
+  drain_and_return 'ie the pod to'
+  await finds ''
+}
+
+# The claim moves with the pod, but its volume is a folder that every node has.
+# Follows PIN_POD.
+story_advice_moved_claim() {
+  allow_repairs
+  untie_volume disk-1
+  await finds pod-data-not-durable
+  drain_and_return 'ie the volume to'
+  await finds ''
+}
+
+# The lone pod starts empty on another node. The first advice must name the node that it has left.
+drain_and_return() { # WORDS-BEFORE-THE-NODE
+  local node
   save_snapshot
   write_keys 100
   node=$(kubectl get pod etcd-0 -o 'jsonpath={.spec.nodeName}')
@@ -65,9 +98,8 @@ story_advice_moved_pod() {
   await has_ready_line etcd-0
   kubectl uncordon "$node" >/dev/null
   await finds_among revision-went-back
-  expect "$(grep -oE -m 1 'ie the pod to node[0-9]' <<<"$answer")" "$node"
+  expect "$(grep -oE -m 1 "$1 node[0-9]" <<<"$answer")" "$node"
   paste_lines "$(all_commands_for revision-went-back)"
-  await finds ''
 }
 
 # Follows HOLD, REBIND_VOLUME.
@@ -88,23 +120,43 @@ story_advice_old_volumes() {
 # Follows UNDO_ROLLOUT, MAKE_PARALLEL.
 story_advice_stuck_policy() {
   allow_repairs
+  make_ordered
+  lab break etcd-2 stuck-rollout >/dev/null
+  await finds pod-rollout-stuck
+  follow_check await_rollout
+}
+
+# The rollout waits for a pod that it has not broken, so the undo must restart no pod.
+# Follows UNDO_ROLLOUT, MAKE_PARALLEL.
+story_advice_broken_policy() {
+  local before
+  allow_repairs
+  make_ordered
+  break_for_plan etcd-0 damage-database database-damaged
+  before=$(list_pods | cut -d' ' -f1)
+  kubectl rollout restart statefulset etcd >/dev/null
+  follow_check true
+  [[ $(list_pods | cut -d' ' -f1) == "$before" ]] || wrong 'the advice has restarted a pod.'
+  replace etcd-0
+  set_partition 0
+  await_rollout
+}
+
+make_ordered() {
   kubectl get statefulset etcd -o json \
     | jq 'del(.status, .metadata.uid, .metadata.resourceVersion) | .spec.podManagementPolicy = "OrderedReady"' >"$work/ordered.json"
   kubectl delete statefulset etcd --cascade=orphan >/dev/null
   kubectl create -f "$work/ordered.json" >/dev/null
   await_rollout
-  lab break etcd-2 stuck-rollout >/dev/null
-  await finds pod-rollout-stuck
-  follow_check
 }
 
 # Pastes what `quorate check` prints, until it has no more to ask.
-follow_check() {
+follow_check() { # COMMAND that waits after each paste
   for _ in 1 2 3; do
     check_setup
     grep -q 'would not work' <<<"$checked" || return 0
     paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
-    await_rollout
+    "$1"
   done
   wrong "check still finds obstacles:"$'\n'"$checked"
 }

@@ -77,20 +77,24 @@ story_hand_foreign_data() {
   compgen -G "$volume/data/member.foreign/snap/db" >/dev/null || wrong 'the foreign data was not kept.'
 }
 
-# A volume's source cannot be changed, so the object is made anew while its pod runs.
 # Follows PIN_VOLUME.
 story_hand_host_path() {
   allow_repairs
-  kubectl get pv disk-2 -o json | jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec}
-    | .spec |= (.hostPath = .local | del(.local, .nodeAffinity))' >"$work/volume.json"
-  kubectl delete pv disk-2 --wait=false >/dev/null
-  kubectl patch pv disk-2 -p '{"metadata":{"finalizers":null}}' >/dev/null
-  kubectl create -f "$work/volume.json" >/dev/null
+  untie_volume disk-2
   await refuses_with 'restart member etcd-1' 'patch pv disk-2'
   diagnose
   paste_lines "$(commands_for pod-data-not-durable)"
   run_on_one_pod 'restart member etcd-1'
   [[ $(kubectl get pod etcd-1 -o 'jsonpath={.spec.nodeName}') == node2 ]] || wrong 'the pod has left its data.'
+}
+
+# Makes it a hostPath without an affinity. A volume's source cannot be changed, so the object is made anew while its pod runs.
+untie_volume() { # VOLUME
+  kubectl get pv "$1" -o json | jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec}
+    | .spec |= (.hostPath = .local | del(.local, .nodeAffinity))' >"$work/volume.json"
+  kubectl delete pv "$1" --wait=false >/dev/null
+  kubectl patch pv "$1" -p '{"metadata":{"finalizers":null}}' >/dev/null
+  kubectl create -f "$work/volume.json" >/dev/null
 }
 
 # Follows KEEP_VOLUME, REBIND_VOLUME.
@@ -102,7 +106,8 @@ story_hand_deleted_claim() {
   paste_lines "$(commands_for pod-data-not-durable)"
   expect "$(kubectl get pv disk-2)" Retain
   wipe etcd-0 etcd-2
-  await finds_among majority-lost
+  await has_opening_holds
+  paste_opening_holds
   follow_refusal 'recover cluster from etcd-1' 'patch pv disk-2'
   await has_found_its_data etcd-1
   diagnose

@@ -118,7 +118,7 @@ story_chart_kcp() {
   lab etcdctl etcd-0 member update "$(list_members | awk -F', ' '$3 == "etcd-0" { print $1 }')" --peer-urls=http://etcd-0:2380 >/dev/null
   check_setup
   expect "$checked" 'would not work.*no other pod can resolve'
-  follow_check
+  follow_check await_rollout
   break_by_wipe
   replace etcd-1
   lab break etcd-0 damage-database >/dev/null

@@ -48,7 +48,7 @@ install_for() { # STORY
     chart-*) ;;
     advice-scaled-up*) choices=(--chart mayastor --members 1) installed='' ;;
     advice-moved-pod) choices=(--chart karmada) secrets=(--tls-secret etcd-client) installed='' ;;
-    advice-old-volumes) choices=(--members 1 --tls --auth) secrets=(--tls-secret etcd-client --password-secret etcd-root/password) ;;
+    advice-moved-claim | advice-old-volumes) choices=(--members 1 --tls --auth) secrets=(--tls-secret etcd-client --password-secret etcd-root/password) installed='' ;;
     rebuild-lone) choices=(--chart milvus --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-lone-deleted) choices=(--chart cloudpirates --members 1 --tls) secrets=(--tls-secret etcd-client) ;;
     rebuild-claims-bitnami) choices=(--chart milvus) ;;

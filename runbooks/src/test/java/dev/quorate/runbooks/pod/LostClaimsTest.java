@@ -70,6 +70,17 @@ class LostClaimsTest {
     }
 
     @Test
+    void a_pod_that_runs_under_a_removed_id_is_held_with_the_empty_one() throws InterruptedException {
+        stage.pods.removeMember(2);
+        pass(20);
+        stage.pods.wipe(0);
+        pass(20);
+
+        assertHoldsComeFirst(bot.answer("alice", "diagnose"));
+        holdAndRecover();
+    }
+
+    @Test
     void any_other_question_gets_the_holds_and_the_recovery() throws InterruptedException {
         loseClaims(20);
 

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.finding.Cure;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,10 @@ public record EmptyPodHolds(ClusterState seen) {
         var pods = ObservedPod.all(seen).filter(DownPodDetector::isMeantToRun).toList();
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             return pods.stream()
-                    .filter(pod -> pod.isReportedEmpty() || pod.isLosingClaim() || isInSecondCluster(pod))
+                    .filter(pod -> pod.isReportedEmpty()
+                            || pod.isLosingClaim()
+                            || isInSecondCluster(pod)
+                            || runsAsRemovedMember(pod))
                     .toList();
         }
         var serving = pods.stream().filter(pod -> pod.host().isUp()).toList();
@@ -80,6 +84,15 @@ public record EmptyPodHolds(ClusterState seen) {
         return seen.catalog()
                 .undamaged()
                 .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST);
+    }
+
+    /// A pod that runs under a removed id counts as empty. On an empty volume, etcd takes the id of a founder, which an
+    /// earlier replacement may have removed. Only the survivor objects to that id, and only while it is up.
+    private static boolean runsAsRemovedMember(ObservedPod pod) {
+        return pod.stopsWithoutHarm()
+                && DownPodDetector.findCause(pod)
+                        .filter(cause -> cause.code().equals(ForeignDataCause.REMOVED_MEMBER_DATA))
+                        .isPresent();
     }
 
     /// After a restore, empty pods come back with the first id of the cluster.

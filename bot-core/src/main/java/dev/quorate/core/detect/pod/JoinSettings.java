@@ -35,7 +35,7 @@ public record JoinSettings(ObservedPod pod, String members) {
 
     List<String> listMisfits() {
         var template = pod.template();
-        var misfits = new ArrayList<>(pod.listVolumeMisfits());
+        var misfits = new ArrayList<>(new VolumeMisfits(pod).list());
         if (Stream.of("ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
                 .anyMatch(variable -> template.setting(variable).isPresent())) {
             misfits.add("etcd uses discovery");

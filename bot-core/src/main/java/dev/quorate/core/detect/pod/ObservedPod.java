@@ -28,7 +28,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -99,63 +98,6 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// Whether the bot has the Role for repairs.
     public boolean mayBeChanged() {
         return facts.repair().helperImage().isPresent();
-    }
-
-    /// Says in clauses why an ephemeral container cannot work on the pod's data.
-    List<String> listVolumeMisfits() {
-        var volume = template().dataVolume().orElse(null);
-        if (lacksConfigMap()) {
-            return List.of(
-                    "I may not read the ConfigMap " + Amounts.list(facts.unreadConfigMaps()) + " with etcd's settings");
-        }
-        if (volume == null || !dataDirectory().startsWith("/")) {
-            return List.of("I cannot tell on which volume its data is");
-        }
-        var misfits = new ArrayList<String>();
-        if (volume.hasSubPath()) {
-            misfits.add("its data, or a file that etcd needs, is mounted with a subPath, which an ephemeral container"
-                    + " cannot do");
-        }
-        if (hasConfigurationFile()) {
-            misfits.add("etcd uses a configuration file");
-        }
-        if (isSet("ETCD_WAL_DIR") && !canMoveWal(volume)) {
-            misfits.add("its wal-dir is not a folder of its own on the volume of its data");
-        }
-        return misfits;
-    }
-
-    /// Whether the data directory is unknown, and a ConfigMap that was not read may name it.
-    boolean lacksConfigMap() {
-        return dataDirectory().isEmpty() && !facts.unreadConfigMaps().isEmpty();
-    }
-
-    /// Bitnami's scripts pass on a file that is mounted in its place, and write one for variables with that prefix.
-    /// Their chart mounts an emptyDir there if it has no such file.
-    private boolean hasConfigurationFile() {
-        var isForScripts = template().mounts().stream()
-                        .anyMatch(mount -> mount.path().startsWith("/opt/bitnami/etcd/conf") && !mount.isEmptyDir())
-                || template().environment().keySet().stream().anyMatch(name -> name.startsWith("ETCD_CFG_"));
-        return isSet("ETCD_CONFIG_FILE") || (template().isBitnami() && isForScripts);
-    }
-
-    /// Also if the value is not known.
-    private boolean isSet(String variable) {
-        return template().flag(variable).filter(value -> !value.isEmpty()).isPresent()
-                || !template().environment().getOrDefault(variable, "").isEmpty();
-    }
-
-    /// The helper mounts only the volume of the data, and renames the log beside itself.
-    private boolean canMoveWal(PodTemplate.Volume volume) {
-        var wal = template().walDirectory();
-        if (wal.isEmpty()) {
-            return template().setting("ETCD_WAL_DIR").isPresent();
-        }
-        return wal.matches("(/\\w[\\w.-]*){2,}")
-                && template().findMountPath(wal).equals(Optional.of(volume.mountPath()))
-                && !(volume.mountPath() + "/").startsWith(wal + "/")
-                && !(dataDirectory() + "/").startsWith(wal + "/")
-                && !(wal + "/").startsWith(dataDirectory() + "/member/");
     }
 
     /// Whether its volume is out of reach: its node is lost, or no node that can use the volume takes the pod.

@@ -109,7 +109,7 @@ public record PodObstacles(ObservedPod pod) {
 
     /// Returns what in the installation keeps the bot from restarting this pod, each with its own cure.
     public List<Obstacle> listForRestart() {
-        return list(pod.listVolumeMisfits(), List.of(findRollout(), findEarlierUnready()));
+        return list(new VolumeMisfits(pod).list(), List.of(findRollout(), findEarlierUnready()));
     }
 
     /// Returns what in the installation keeps the bot from making this pod a new member, each with its own cure.
@@ -158,7 +158,7 @@ public record PodObstacles(ObservedPod pod) {
 
     private Obstacle toMisfit(String why) {
         var sentence = "I do not change a pod of this StatefulSet myself, because " + why + ".";
-        if (pod.lacksConfigMap()) {
+        if (new VolumeMisfits(pod).lacksConfigMap()) {
             return beforeAskingAgain(
                     sentence,
                     pod.kubectl(
