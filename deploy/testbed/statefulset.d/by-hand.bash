@@ -116,16 +116,15 @@ story_hand_deleted_claim() {
 
 has_found_its_data() { [[ $(kubectl logs "$1" 2>&1) == *'restarting local member'* ]]; } # POD
 
-# The lab has no provisioner, so the volume is a tmpfs that the story enlarges as the claim asks.
+# The lab has no provisioner, so the volume is a tmpfs that the story enlarges as the claim asks. It fills up while
+# etcd is stopped, because a running etcd has 64 MB of its log allocated in advance.
 # Follows REPAIR_OUTSIDE.
 story_hand_full_volume() {
   hold_by_hand etcd-1
   lab ssh node2 "sudo sh -ec 'mount --mkdir -t tmpfs -o size=200M tmpfs /mnt/small; cd /mnt/disks
     cp -a --sparse=always etcd/. /mnt/small; mv etcd etcd.away; ln -s /mnt/small etcd'"
-  kubectl delete pod etcd-1 >/dev/null
-  await_rollout
   lab ssh node2 'sudo dd if=/dev/zero of=/mnt/small/filler bs=1M count=200' 2>/dev/null || true
-  write_keys 500 etcd-0
+  kubectl delete pod etcd-1 >/dev/null
   await finds disk-full
   kubectl patch storageclass local -p '{"allowVolumeExpansion":true}' >/dev/null
   KUBE_EDITOR='sed -i s/1Gi/2Gi/' paste_lines "$(commands_for disk-full)"
