@@ -81,7 +81,7 @@ story_advice_moved_pod() {
 story_advice_moved_claim() {
   allow_repairs
   untie_volume disk-1
-  await finds pod-data-not-durable
+  diagnose
   drain_and_return 'ie the volume to'
   await finds ''
 }

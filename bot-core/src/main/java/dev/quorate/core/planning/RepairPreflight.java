@@ -111,8 +111,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
         var scenarios = KubernetesAccessDetector.isStatefulSet(seen)
                 ? listPodScenarios(new FailureScenarios(FailureScenarios.withRepairRole(seen), health))
                 : listScenarios(new FailureScenarios(seen, health));
-        return new Checked(
-                health, checkScenarios(cluster, scenarios, ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)));
+        return new Checked(health, checkScenarios(cluster, scenarios, seen));
     }
 
     /// The obstacles in a StatefulSet are the same with and without the Role for repairs, so the plans suppose it.
@@ -148,9 +147,10 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
         return all;
     }
 
-    /// Without `hasRights`, the needs of a plan cannot be tried.
-    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, boolean hasRights)
+    /// Without the Role for repairs, the needs of a plan for pods cannot be tried.
+    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, ClusterState seen)
             throws InterruptedException {
+        var hasRights = ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -170,7 +170,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
                 case Plan _ -> hasRights ? results.next() : new Readiness(List.of(), List.of(), List.of());
-                case Refusal refusal -> new Readiness(listObstacles(all.get(at), refusal), List.of(), List.of());
+                case Refusal refusal -> new Readiness(listObstacles(all.get(at), refusal, seen), List.of(), List.of());
             };
             cases.add(new ScenarioResult(
                     all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
@@ -180,15 +180,16 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
 
     /// A refusal tells somebody in an outage what to do now. For pods, this takes it apart into what can be cured in
     /// advance. The lines of such a cure after its first are commands. It is empty for an incurable obstacle.
-    private static List<Readiness.Obstacle> listObstacles(Scenario scenario, Refusal refusal) {
-        var inPods = ObservedPod.all(scenario.state())
+    /// People follow these cures now, so they are made for the pods as they are, and not for the scenario.
+    private static List<Readiness.Obstacle> listObstacles(Scenario scenario, Refusal refusal, ClusterState seen) {
+        var inPods = ObservedPod.all(FailureScenarios.withRepairRole(seen))
                 .filter(pod -> pod.leaveToOperator().isEmpty())
                 .filter(pod -> scenario.member().stream()
                         .allMatch(member -> member.isAt(pod.host().address())))
                 .map(PodObstacles::new)
                 .flatMap(pod -> switch (scenario.repair()) {
                     case REPLACE -> pod.listForReplacement().stream();
-                    case RECOVER, RESTORE -> pod.listForRebuild().stream();
+                    case RECOVER, RESTORE -> pod.listForRebuild(false).stream();
                     case RESTART -> pod.listForRestart().stream();
                 })
                 .map(one -> new Readiness.Obstacle(

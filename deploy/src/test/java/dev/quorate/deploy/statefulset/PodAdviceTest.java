@@ -107,10 +107,22 @@ final class PodAdviceTest {
         useOrderedPolicy(healthy)
                 .editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
 
-        var cases = ((RepairPreflight.Checked) healthy.runPreflight().result()).cases();
-        assertThat(RepairPreflight.ScenarioResult.combine(cases).obstacles().toString())
-                .contains("rollout status")
-                .doesNotContain("rollout undo", "--cascade");
+        assertThat(listObstacles(healthy)).contains("rollout status").doesNotContain("rollout undo", "--cascade");
+    }
+
+    @Test
+    void checkDoesNotWaitForARolloutThatACrashingPodBlocks() throws InterruptedException {
+        var damaged = useOrderedPolicy(new RecordedCluster("damaged").allowRepairs())
+                .editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+
+        assertThat(listObstacles(damaged)).contains("rollout undo").doesNotContain("rollout status");
+    }
+
+    @Test
+    void checkAdvisesForThePodsAsTheyAreAndNotForTheFailuresThatItSupposes() throws InterruptedException {
+        healthy.editDocument("statefulset", set -> set.withObject("/status").put("updateRevision", "newer"));
+
+        assertThat(listObstacles(healthy)).contains("rollout status").doesNotContain("partition", "delete pod");
     }
 
     @Test
@@ -186,6 +198,11 @@ final class PodAdviceTest {
         ScriptedEtcd.PODS.forEach(pod -> wiped.etcd.listAt(pod, pod));
 
         assertThat(findJoinHost()).isEqualTo("etcd-1");
+    }
+
+    private static String listObstacles(RecordedCluster cluster) throws InterruptedException {
+        var cases = ((RepairPreflight.Checked) cluster.runPreflight().result()).cases();
+        return RepairPreflight.ScenarioResult.combine(cases).obstacles().toString();
     }
 
     private String findJoinHost() {

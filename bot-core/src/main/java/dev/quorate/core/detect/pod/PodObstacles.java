@@ -80,7 +80,7 @@ public record PodObstacles(ObservedPod pod) {
 
     /// For a recovery or a restore. Nobody joins a lone member. Without a quorum no hook can remove a member, and no
     /// container may run in which an unknown one could be read.
-    public List<Obstacle> listForRebuild() {
+    public List<Obstacle> listForRebuild(boolean hasQuorum) {
         var all = new ArrayList<>(listForJoin());
         findRollout().ifPresent(all::remove);
         unlessPolicyEndsRollout(findRolloutBeforeRebuild()).ifPresent(all::add);
@@ -90,7 +90,7 @@ public record PodObstacles(ObservedPod pod) {
             findOrderedPolicy().ifPresent(all::remove);
             findHidingService().ifPresent(all::remove);
         }
-        if (pod.host().quorum().isEmpty()) {
+        if (!hasQuorum) {
             PodRiskDetector.listScriptRisks(pod).stream()
                     .filter(PodRiskDetector::isUnknownHook)
                     .forEach(risk -> all.remove(toScriptObstacle(risk)));

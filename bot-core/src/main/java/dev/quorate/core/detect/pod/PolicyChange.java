@@ -18,15 +18,18 @@ record PolicyChange(ObservedPod pod) {
                 && !set.currentRevision().equals(set.updateRevision());
     }
 
-    /// Under this policy, no rollout gets past a pod that is broken.
+    /// Under this policy, no rollout gets past a pod that is broken. A pod that is down counts as broken unless it is
+    /// known to be starting.
     private Cure endRollout() {
         var set = pod.set();
         var broken = ObservedPod.all(pod.seen())
-                .filter(other -> !other.host().isUp())
-                .flatMap(other -> DownPodDetector.findCause(other).stream())
-                .filter(cause -> !DownPodDetector.isPodStarting(cause))
+                .filter(other -> !other.host().isUp() && DownPodDetector.isMeantToRun(other))
+                .filter(other -> DownPodDetector.findCause(other)
+                        .filter(DownPodDetector::isPodStarting)
+                        .isEmpty())
                 .toList();
         var stuck = broken.stream()
+                .flatMap(other -> DownPodDetector.findCause(other).stream())
                 .flatMap(cause -> cause.cures().stream())
                 .filter(PodWork.UNDO_ROLLOUT::isIn)
                 .findFirst();

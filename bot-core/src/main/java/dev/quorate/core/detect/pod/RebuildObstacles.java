@@ -87,7 +87,7 @@ public record RebuildObstacles(ClusterState seen) {
     }
 
     private Optional<PodObstacles.Obstacle> findInInstallation(ObservedPod pod) {
-        var all = new PodObstacles(pod).listForRebuild();
+        var all = new PodObstacles(pod).listForRebuild(pod.host().quorum().isPresent());
         if (all.isEmpty()) {
             return Optional.empty();
         }
