@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.StorageCures;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.planning.RepairPreflight;
@@ -155,6 +156,19 @@ final class PodAdviceTest {
 
         assertThat(paste(rolling + script)).contains("A rollout has begun");
         assertThat(paste(kubectl.formatted("return 4") + script)).contains("NOT done");
+    }
+
+    @Test
+    void anOutdatedBlockTakesNoVolumeFromAPodThatHasBecomeReady() {
+        var pod = ObservedPod.at(RecordedKubernetes.addressOf("etcd-1"), wiped.observe())
+                .orElseThrow();
+        var script =
+                String.join("\n", new StorageCures(pod).adviseReturn("pv/old").lines());
+        var uid = pod.facts().liveUid().orElseThrow();
+        var kubectl = "kubectl() { case \"$*\" in *uid}*) echo " + uid + " ;; *Ready*) echo %s ;; esac; }\n";
+
+        assertThat(paste(kubectl.formatted("True") + script)).contains("has become ready");
+        assertThat(paste(kubectl.formatted("False") + script)).contains("is gone, or belongs to another claim");
     }
 
     @Test

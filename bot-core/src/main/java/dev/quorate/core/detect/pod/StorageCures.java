@@ -174,7 +174,7 @@ public record StorageCures(ObservedPod pod) {
     /// a person has chosen the volume, so that the bot does not take the new claim for empty.
     Cure rebindVolume(String volume) {
         var claim = pod.facts().claim().orElseThrow().name();
-        var script = new KubectlScript(pod)
+        var script = requireStillUnready(new KubectlScript(pod))
                 .add("q_is() { [ \"$(q_kubectl get pv " + volume + " -o \"jsonpath=$1\")\" = \"$2\" ]; }")
                 .require(
                         "q_is '{.spec.claimRef.namespace}/{.spec.claimRef.name}' "
@@ -206,6 +206,18 @@ public record StorageCures(ObservedPod pod) {
                         PodWork.REBIND_VOLUME,
                         "Give " + pod.name() + " the volume " + volume
                                 + " back. Any newer volume of that pod is kept too.");
+    }
+
+    /// A new claim only suggests an empty volume. If somebody has copied the data there, the pod becomes ready and
+    /// takes writes, while the block stays in the channel.
+    private KubectlScript requireStillUnready(KubectlScript script) {
+        var ready = "$(q_kubectl get pod " + pod.name()
+                + " -o 'jsonpath={.status.conditions[?(@.type==\"Ready\")].status}')";
+        return pod.facts().isReady()
+                ? script
+                : script.require(
+                        "[ \"" + ready + "\" != True ]",
+                        pod.name() + " has become ready since I looked. Nothing was changed. Ask diagnose again.");
     }
 
     private String volume() {
