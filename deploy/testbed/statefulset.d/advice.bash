@@ -81,6 +81,7 @@ story_advice_moved_pod() {
 story_advice_moved_claim() {
   allow_repairs
   untie_volume disk-1
+  chown 1001 "$(volume_on 2)" "$(volume_on 3)" "$(volume_on 4)" # fsGroup does not apply to a hostPath
   diagnose
   drain_and_return 'ie the volume to'
   await finds ''

@@ -29,4 +29,9 @@ final class SharedRequests<T> {
                                 : new Started<>(now, request.get()))
                 .answer();
     }
+
+    /// The next caller gets a request of its own.
+    void forget(String key) {
+        latest.remove(key);
+    }
 }

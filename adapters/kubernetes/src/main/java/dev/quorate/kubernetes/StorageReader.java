@@ -63,7 +63,12 @@ final class StorageReader {
     private PodStorage readVolume(String name, Requests requests) {
         try {
             var json = requests.await(volumes.share(name, () -> requests.startCall(_ -> requests.readVolume(name))));
-            lastRead.put(name, new VolumeObject(name, json).classify());
+            var storage = new VolumeObject(name, json).classify();
+            lastRead.put(name, storage);
+            if (storage == PodStorage.CLAIM_ON_HOST_PATH) {
+                // Such a volume is read anew each time, because people ask again right after the advised patch.
+                volumes.forget(name);
+            }
         } catch (KubernetesException e) {
             if (e.kind() == Kind.FORBIDDEN) {
                 lastRead.putIfAbsent(name, PodStorage.UNCHECKED_CLAIM);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodStorage;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
@@ -169,6 +170,21 @@ final class PodHostsTest {
         api.fail("persistentvolumeclaims/data-etcd-1", Kind.NOT_FOUND);
 
         assertThat(api.pod().claim().map(PodFacts.Claim::phase)).contains("Missing");
+    }
+
+    @Test
+    void seesAtOnceThatAVolumeWasTiedToItsNode() {
+        var hosts = api.hosts();
+        var affinity = "nodeAffinity:{required:{nodeSelectorTerms:[{matchExpressions:"
+                + "[{key:'kubernetes.io/hostname', operator:'In', values:['node2']}]}]}}";
+        api.put("/api/v1/persistentvolumes/disk-2", "{spec:{hostPath:{path:'/data'}}}");
+        assertThat(InMemoryKubernetes.observe(hosts, "etcd-1").pod().map(PodFacts::storage))
+                .contains(PodStorage.CLAIM_ON_HOST_PATH);
+
+        api.put("/api/v1/persistentvolumes/disk-2", "{spec:{hostPath:{path:'/data'}, " + affinity + "}}");
+
+        assertThat(InMemoryKubernetes.observe(hosts, "etcd-1").pod().map(PodFacts::storage))
+                .contains(PodStorage.CLAIM);
     }
 
     @Test
