@@ -99,14 +99,7 @@ story_chart_karmada_claims() {
   check_setup
   paste_lines "$(sed -n 's/^      *//p' <<<"$checked")"
   await check_promises_repairs
-  lab break etcd-0 damage-database >/dev/null
-  lab break etcd-2 damage-database >/dev/null
-  owed=$(count_writes)
-  await advises 'recover cluster from etcd-1'
-  rebuild "$advice"
-  await members_have_writes >>"$work/said"
-  save_snapshot
-  rebuild 'restore cluster from latest'
+  recover_and_restore
   [[ $(list_members | grep -c ', http://etcd-[0-2]\.') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
 }
 
@@ -121,6 +114,11 @@ story_chart_kcp() {
   follow_check await_rollout
   break_by_wipe
   replace etcd-1
+  recover_and_restore
+  [[ $(list_members | grep -c ', http://etcd-[0-2]\.etcd:2380') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
+}
+
+recover_and_restore() {
   lab break etcd-0 damage-database >/dev/null
   lab break etcd-2 damage-database >/dev/null
   owed=$(count_writes)
@@ -129,7 +127,6 @@ story_chart_kcp() {
   await members_have_writes >>"$work/said"
   save_snapshot
   rebuild 'restore cluster from latest'
-  [[ $(list_members | grep -c ', http://etcd-[0-2]\.etcd:2380') == 3 ]] || wrong "a peer URL has changed: $(list_members)"
 }
 
 break_by_wipe() { break_for_plan etcd-1 wipe data-wiped; }
