@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that the files that pages name exist, and that their links work in the package.
+/// Checks that the files that pages name exist, that the index is whole, and that links work in the package.
 @Tag("house")
 final class PagesTest {
     private static final Pattern FILE = Pattern.compile("`([\\w/-]+/[\\w-]+\\.(?:java|sh))`");
@@ -47,6 +47,16 @@ final class PagesTest {
                 .toList();
 
         assertThat(Tree.text(Tree.root().resolve("docs/reference/hosts.md"))).contains(scripts);
+    }
+
+    @Test
+    void the_index_links_each_page_of_the_manual() throws IOException {
+        var docs = Tree.root().resolve("docs");
+        var index = docs.resolve("README.md");
+        var linked = all(LINK, prose(index)).stream().map(docs::resolve).toList();
+
+        assertThat(markdownIn(docs).filter(page -> !page.equals(index)))
+                .allMatch(page -> linked.contains(page) || linked.contains(page.getParent()));
     }
 
     @Test

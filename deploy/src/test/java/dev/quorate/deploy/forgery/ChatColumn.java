@@ -64,6 +64,7 @@ final class ChatColumn {
     private final StringBuilder svg = new StringBuilder();
     private int y = 44;
     private int buttonsEnd;
+    private int linesLeft = Integer.MAX_VALUE;
 
     ChatColumn(Theme theme, String title, int width) {
         this.theme = theme;
@@ -104,8 +105,14 @@ final class ChatColumn {
         wrapped(BOLD + text.replace(BOLD, ""), 18, theme.ink);
     }
 
+    /// Leaves out all text of this column after so many further lines.
+    void cutAfter(int lines) {
+        linesLeft = lines;
+    }
+
     void text(String text) {
-        text.lines().forEach(line -> {
+        text.lines().limit(linesLeft).forEach(line -> {
+            linesLeft--;
             if (line.isBlank()) {
                 gap();
             } else {

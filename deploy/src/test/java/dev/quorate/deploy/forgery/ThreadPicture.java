@@ -81,6 +81,13 @@ public final class ThreadPicture {
         return lines;
     }
 
+    /// Ends the column with the first lines of a message, and says that the rest is left out.
+    public void toldInPart(Object message, int firstLines, Function<String, byte[]> files) throws IOException {
+        column().cutAfter(firstLines);
+        told(List.of(message), files);
+        column().small("… (shortened for this picture)");
+    }
+
     /// Slack names the types of its blocks, and Discord numbers those of its components.
     private void draw(JsonNode node) {
         switch (node.path("type").asText()) {

@@ -11,6 +11,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
@@ -23,6 +25,7 @@ import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import dev.quorate.runbooks.stage.TestBot;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,20 +35,27 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The first picture of the README: the bot tells a room what is wrong, and somebody asks for the repair.
+/// Plays the README's night, and draws its picture from the messages that the channel has at the end.
 @Tag("slow")
 final class WatchStoryTest {
     private static final String ROOM = SlackFixture.OPS;
-    private static final ClusterName NAME = new ClusterName("prod");
-    /// With its frame, the picture is as wide as the README shows it.
-    private static final int COLUMN_WIDTH = 638;
+    private static final ClusterName NAME = new ClusterName("rehearsal");
+    /// Wider columns make the picture shorter in the README, and its letters smaller.
+    private static final int COLUMN_WIDTH = 480;
 
     private final SettableClock clock = new SettableClock(Instant.now());
-    private final RehearsalCluster cluster = new RehearsalCluster(NAME, 3, clock);
+    private final RehearsalCluster cluster = new RehearsalCluster(NAME, 3, clock) {
+        /// Lets each action on a host take a second, so that the repair has a duration.
+        @Override
+        public synchronized CallOutcome execute(Action.OnHost action, Duration deadline) {
+            clock.advance(Duration.ofSeconds(1));
+            return super.execute(action, deadline);
+        }
+    };
     private final Store store = new MemoryAuditRecord().toStore();
 
     @Test
-    void the_bot_speaks_first_and_a_request_brings_the_card() throws IOException, InterruptedException {
+    void the_channel_keeps_the_alarm_the_request_the_card_and_the_all_clear() throws IOException, InterruptedException {
         try (var slack = FakeSlack.start(new WallClock());
                 var engine = buildEngine();
                 var chat = new SlackChat(
@@ -73,16 +83,37 @@ final class WatchStoryTest {
 
             assertThat(incident.toString()).contains("replace member 10.0.1.2");
             assertThat(incident.toString() + card).doesNotContain("etcd2");
-            assertThat(slack.violations()).isEmpty();
+
+            awaitTold();
+            watch(engine, 6);
+            slack.person(SlackPeople.BOB.id()).clicks(ROOM, card.get("ts").getAsString(), "approve");
+            awaitMessage(slack, "Result:");
+            watch(engine, 6);
+            awaitTold();
+
+            var channel = slack.messages(ROOM).stream()
+                    .filter(WatchStoryTest::isInChannel)
+                    .toList();
+            assertThat(channel)
+                    .map(JsonObject::toString)
+                    .satisfiesExactly(
+                            alarm -> assertThat(alarm).contains("Resolved", "its data is gone"),
+                            asked -> assertThat(asked).contains("replace member", SlackPeople.ALICE.id()),
+                            done -> assertThat(done).contains("Done: replace", "no way back", "Approved"),
+                            allClear -> assertThat(allClear).contains("Resolved", "bob approved"));
             var names = Map.of(SlackPeople.ALICE.id(), "alice", SlackPeople.BOB.id(), "bob");
             var picture = new ThreadPicture("slack", names, COLUMN_WIDTH).column("# ops");
-            picture.told(List.of(incident), slack::file);
-            picture.typed("alice", request).told(List.of(card), slack::file);
-            picture.save("watch");
+            picture.told(channel.subList(0, 1), slack::file);
+            picture.typed("alice", request).column("# ops, continued").told(channel.subList(2, 3), slack::file);
+            picture.toldInPart(channel.getLast(), 2, slack::file);
+            picture.save("night");
 
             slack.person(SlackPeople.BOB.id()).mentions(ROOM, "postmortem");
-            awaitMessage(slack, "Post-mortem: prod ran with 2 of 3 members");
-            Await.until("the file", () -> slack.messages(ROOM).toString().matches("(?s).*postmortem-\\w{8}\\.md.*"));
+            awaitMessage(slack, "Post-mortem: rehearsal ran with 2 of 3 members");
+            // The first one came with the all-clear.
+            Await.until(
+                    "the second file",
+                    () -> slack.transcript(ROOM).matches("(?s)(.*file postmortem-\\w{8}\\.md){2}.*"));
             assertThat(slack.violations()).isEmpty();
         }
     }
@@ -103,6 +134,15 @@ final class WatchStoryTest {
             clock.advance(WatchSettings.DEFAULT_INTERVAL);
             engine.watch().runOneRound();
         }
+    }
+
+    private void awaitTold() {
+        Await.until(
+                "everything told", () -> store.outbox().pending("slack", 0, 1).isEmpty());
+    }
+
+    private static boolean isInChannel(JsonObject message) {
+        return !message.has("thread_ts") || message.get("thread_ts").equals(message.get("ts"));
     }
 
     private static JsonObject awaitMessage(FakeSlack slack, String words) {
