@@ -32,6 +32,7 @@ final class DoorsTest {
             "cluster",
             "database",
             "history",
+            "fingerprint",
             "plan",
             "finding",
             "detect",

@@ -152,7 +152,7 @@ final class ChangeFinder {
             return;
         }
         var isCreated = fields.createRevision() == revision;
-        var before = isCreated ? KeyState.ABSENT : state.value == KeyState.ABSENT ? KeyState.UNKNOWN : state.value;
+        var before = isCreated ? KeyState.ABSENT : findOverwrittenValue(state);
         var previous = state.changedAt;
         var wasPlain = !state.isLeased && state.termination.isEmpty();
         var isSame = before == KeyState.hash(fields);
@@ -180,6 +180,11 @@ final class ChangeFinder {
         var change =
                 new ChangeGroup.Change(state, kind, before, state.value, previous, revision, obstacle, age, writer);
         collect(input, change, Optional.empty(), new KeyState.Termination(revision - 1, input.at(), true));
+    }
+
+    /// A key that is overwritten has existed, so its value is unknown if no earlier write was seen.
+    private static long findOverwrittenValue(KeyState state) {
+        return state.value == KeyState.ABSENT ? KeyState.UNKNOWN : state.value;
     }
 
     private Optional<String> findPlan(long revision) {

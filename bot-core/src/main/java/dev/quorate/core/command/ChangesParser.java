@@ -22,7 +22,11 @@ final class ChangesParser {
 
     private ChangesParser() {}
 
-    static ParsedCommand parse(Optional<KeyPattern> keys, CommandWords rest) {
+    static ParsedCommand parse(String line, CommandWords words) {
+        var split = KeysParser.splitChanges(line);
+        var keys = split.map(KeysParser.Split::keys);
+        var rest =
+                split.map(found -> CommandWords.of(found.line())).orElse(words).dropFirst(1);
         // A form joins the words with `_`.
         var parts = String.join(" ", rest.words()).replace('_', ' ').split("(?i)(?:^| )only ", 2);
         var text = parts[0];

@@ -161,14 +161,19 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(() -> findHesitation(sentence))
                 .or(() -> isQuestion ? Optional.empty() : findInformalVote(sentence, replies))
                 .or(() -> findSmallTalk(sentence, replies))
-                .orElseGet(() -> {
-                    var objects = mayObject && new ObjectionMatcher(sentence).mayObjectToHost();
-                    var mayAskAboutPlan = isQuestion && guesser.mayAskAboutPlan();
-                    var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
-                    return needsDiagnosis && !objects && !guesser.mayAskForMore()
-                            ? guesser.diagnose()
-                            : guesser.offerLikeliest(Optional.empty(), mayObject);
-                });
+                .orElseGet(() -> diagnoseOrOffer(sentence, guesser, isQuestion, mayObject));
+    }
+
+    /// The last resort: a complaint gets the diagnosis, and anything else the likeliest commands.
+    private static ParsedCommand diagnoseOrOffer(
+            Sentence sentence, CommandGuesser guesser, boolean isQuestion, boolean mayObject) {
+        var complaints = new ComplaintMatcher(sentence);
+        var objects = mayObject && new ObjectionMatcher(sentence).mayObjectToHost();
+        var mayAskAboutPlan = isQuestion && guesser.mayAskAboutPlan();
+        var needsDiagnosis = complaints.isComplaint() || (complaints.isAboutState() && !mayAskAboutPlan);
+        return needsDiagnosis && !objects && !guesser.mayAskForMore()
+                ? guesser.diagnose()
+                : guesser.offerLikeliest(Optional.empty(), mayObject);
     }
 
     private static boolean isQuiet(CommandDefinition command) {

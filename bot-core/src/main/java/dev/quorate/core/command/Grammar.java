@@ -3,8 +3,6 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
@@ -13,7 +11,6 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.ChangesQuestion;
-import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.question.SettingQuestion;
 import java.util.ArrayList;
@@ -23,12 +20,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The one grammar of every chat: built-in commands, questions and runbooks. Help, completion and suggestions are read
-/// from the same list, so what help shows is what is understood.
+/// The one grammar of every chat:
+///
+/// ```text
+/// line = ["preview"] command [argument ...] ["on" cluster] ["because" reason]
+///
+/// diagnose                                       a question
+/// replace member 10.0.1.2 because its disk died  a request for a plan
+/// preview restore cluster from 03:00 on prod-eu  the same, without a vote or a run
+/// approve 7f3a91c2                               a vote
+/// abort                                          an order to a run
+/// ```
+///
+/// A command is the leading words of a runbook, of a question, or of one of [BuiltInCommands], in any letter case.
+/// Its `Phrase` lists the arguments. Help, completion and suggestions are read from the same list, so what help
+/// shows is what is understood. Commands that take a key, a moment or a setting have their own parsers.
 public final class Grammar {
     static final String FIRST_STEPS_HINT = "Say `diagnose` if something is wrong, or `help` for more commands.";
     private static final String NOT_UNDERSTOOD = "I did not understand that.";
@@ -65,101 +74,23 @@ public final class Grammar {
             return reject(RefusalCode.INVALID_ARGUMENT, why, "Give a shorter reason.")
                     .withCommandFlag(named.isPresent());
         }
-        if (words.lowerCaseText().matches("(preview )?(restore|revert) keys?( please| from)?")
-                && words.reason().isEmpty()) {
-            return askForChanges(Optional.empty(), words);
-        }
-        var keys = KeysParser.splitRestore(line);
-        if (keys.isPresent() && findCommand(keys.get().line()).isPresent()) {
-            return parseRestoreOfKeys(keys.get());
-        }
-        var sourceless = parseWithoutSource(words);
-        if (sourceless.isPresent()) {
-            return sourceless.get();
-        }
-        if (named.isEmpty()) {
-            return suggestCommand(words);
-        }
-        if (named.get().meaning() instanceof CommandDefinition.ClusterQuestion(ChangesQuestion _)) {
-            var split = KeysParser.splitChanges(line);
-            var rest = split.map(found -> CommandWords.of(found.line())).orElse(words);
-            return ChangesParser.parse(split.map(KeysParser.Split::keys), rest.dropFirst(1));
-        }
-        if (named.get().meaning() instanceof CommandDefinition.ClusterQuestion(SettingQuestion _)) {
-            return SettingParser.parse(line).orElseGet(() -> rejectExtraWords(named.get()));
-        }
-        if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
-            return parseRestore(named.get(), words);
-        }
-        return parseValidWords(named.get(), words, List.of());
+        return new RestoreParser(this)
+                .parse(line, words)
+                .orElseGet(() -> named.isPresent() ? parseCommand(named.get(), line, words) : suggestCommand(words));
     }
 
-    private ParsedCommand parseRestoreOfKeys(KeysParser.Split split) {
-        var words = CommandWords.of(split.line());
-        if (words.lowerCaseText().matches("(preview )?(restore|revert) keys \\S+( from)?")) {
-            return askForChanges(Optional.of(split.keys()), words);
+    private ParsedCommand parseCommand(CommandDefinition command, String line, CommandWords words) {
+        if (command.meaning() instanceof CommandDefinition.ClusterQuestion(ChangesQuestion _)) {
+            return ChangesParser.parse(line, words);
         }
-        var parsed = isRevert(words)
-                ? parseRevert(words)
-                : parseRestore(findCommand(words).orElseThrow(), words);
-        if (!(parsed
-                instanceof ParsedCommand.PlanRequest(var runbook, var cluster, var others, var reason, var preview))) {
-            return parsed;
+        if (command.meaning() instanceof CommandDefinition.ClusterQuestion(SettingQuestion _)) {
+            return SettingParser.parse(line).orElseGet(() -> rejectExtraWords(command));
         }
-        var slots = new HashMap<>(others);
-        slots.put("PREFIX", new Ask.ForName(split.keys().word()));
-        return new ParsedCommand.PlanRequest(runbook, cluster, slots, reason, preview);
+        return parseValidWords(command, words, List.of());
     }
 
-    private static boolean isRevert(CommandWords words) {
-        return words.lowerCaseText().matches("(preview )?revert .*");
-    }
-
-    private ParsedCommand parseRevert(CommandWords typed) {
-        var isPreview = typed.lowerCaseText().startsWith("preview ");
-        var words = typed.dropFirst(isPreview ? 1 : 0);
-        var slots = RevertParser.readSlots(
-                words.dropFirst("revert keys KEY".split(" ", -1).length).words());
-        if (slots.isEmpty()
-                || !words.cluster().stream().allMatch(Address::isValid)
-                || !(findCommand(words).map(CommandDefinition::meaning).orElse(null)
-                        instanceof CommandDefinition.PlanRequest(var runbook))) {
-            return reject(
-                    RefusalCode.INVALID_ARGUMENT,
-                    "I do not understand which changes you mean.",
-                    "`changes PREFIX` prints the whole command. Or say `revert keys PREFIX from WHEN to WHEN`, with"
-                            + " revisions or times. " + MomentWords.EXAMPLES + " A reason goes after `because`.");
-        }
-        return new ParsedCommand.PlanRequest(
-                runbook.name(), namedCluster(words), slots.get(), words.reason(), isPreview);
-    }
-
-    /// A request for keys without a source is answered with their changes, each of which has the whole command.
-    private static ParsedCommand askForChanges(Optional<KeyPattern> keys, CommandWords words) {
-        var cluster = words.cluster().filter(Address::isValid).map(ClusterName::new);
-        var kinds = isRevert(words) ? ChangeKind.ALL : Set.of(ChangeKind.DELETED);
-        return new ParsedCommand.ClusterQuestion(
-                ChangesQuestion.ofLastDay(keys).limitedTo(kinds), cluster, Optional.empty());
-    }
-
-    /// The source of a restore may be a moment of several words.
-    private ParsedCommand parseRestore(CommandDefinition command, CommandWords typed) {
-        var words = List.of(MomentWords.join(String.join(" ", typed.words())).split(" ", -1));
-        var source = words.stream()
-                .dropWhile(word -> !word.equalsIgnoreCase("from"))
-                .skip(1)
-                .takeWhile(word -> !word.equalsIgnoreCase("lost"))
-                .toList();
-        return MomentWords.isUnreadableTime(source)
-                ? reject(
-                        RefusalCode.INVALID_ARGUMENT,
-                        MomentWords.UNREADABLE,
-                        MomentWords.EXAMPLES + " A number alone is a revision, and a reason goes after `because`.")
-                : parseValidWords(command, new CommandWords(words, typed.cluster(), typed.reason()), source);
-    }
-
-    /// The word of a moment may also have a `+`, where it is the `source`.
-    private ParsedCommand parseValidWords(CommandDefinition command, CommandWords words, List<String> source) {
+    /// Refuses a word with characters that no address has. Only a moment that begins `source` may also have a `+`.
+    ParsedCommand parseValidWords(CommandDefinition command, CommandWords words, List<String> source) {
         var others = new ArrayList<>(words.words());
         source.stream().limit(1).filter(MomentWords::isMoment).forEach(others::remove);
         return new CommandWords(others, words.cluster(), words.reason()).hasOnlyValidWords()
@@ -169,16 +100,6 @@ public final class Grammar {
                         RefusalCode.INVALID_ARGUMENT,
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
                         "Say `" + command.phrase().usage() + "`. Other text can follow after `because`.");
-    }
-
-    /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.
-    private static Optional<ParsedCommand> parseWithoutSource(CommandWords words) {
-        return Stream.of(MissingSourceQuestion.Kind.values())
-                .filter(kind -> words.hasOnlyValidWords()
-                        && words.lowerCaseText().matches("(preview )?" + kind.commandWords() + "( from)?"))
-                .findFirst()
-                .map(kind -> new ParsedCommand.ClusterQuestion(
-                        new MissingSourceQuestion(kind), namedCluster(words), Optional.empty()));
     }
 
     /// Whether the line begins with `stop`, `resume`, `retry` or `abort`.
@@ -193,7 +114,7 @@ public final class Grammar {
         return findCommand(undoFalseClusterClause(CommandWords.of(line)));
     }
 
-    private Optional<CommandDefinition> findCommand(CommandWords words) {
+    Optional<CommandDefinition> findCommand(CommandWords words) {
         return commands.stream()
                 .filter(command -> startsWith(words, command.leadingWords()))
                 .findFirst();
@@ -485,7 +406,7 @@ public final class Grammar {
                         "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
     }
 
-    private static Optional<ClusterName> namedCluster(CommandWords words) {
+    static Optional<ClusterName> namedCluster(CommandWords words) {
         return words.cluster().map(ClusterName::new);
     }
 
@@ -530,7 +451,7 @@ public final class Grammar {
         return "Did you mean `" + command.phrase().usage() + "`?";
     }
 
-    private static ParsedCommand.NotUnderstood reject(RefusalCode code, String why, String instead) {
+    static ParsedCommand.NotUnderstood reject(RefusalCode code, String why, String instead) {
         return ParsedCommand.NotUnderstood.of(code, why, instead, List.of());
     }
 }

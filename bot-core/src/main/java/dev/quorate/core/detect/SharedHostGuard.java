@@ -15,10 +15,7 @@ import java.util.stream.Stream;
 public final class SharedHostGuard {
     private SharedHostGuard() {}
 
-    public static Planned refuseIfItNeedsSharedHost(Planned planned, ClusterState seen) {
-        if (!(planned instanceof Plan plan)) {
-            return planned;
-        }
+    public static Planned refuseIfItNeedsSharedHost(Plan plan, ClusterState seen) {
         var needed = plan.steps().stream()
                 .flatMap(step -> step.effects().host().stream())
                 .filter(seen.sharedHosts()::contains);

@@ -41,6 +41,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
@@ -233,18 +234,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         botQuestions,
                         clock),
                 new PlanRequestHandler(
-                        planning,
+                        new RequestPlanner(
+                                planning, () -> snapshots, withHistory, watch, recorder, policy, store.disk(), clock),
                         rooms,
                         duplicates,
                         recorder,
                         notifier,
                         endpointChooser,
-                        () -> snapshots,
                         people,
                         policy,
-                        store,
-                        withHistory,
-                        watch,
                         clusterQuestions,
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),

@@ -1,8 +1,8 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /// Keeps one run per real cluster, where the configuration has one etcd under two entries. The recorded plans tell
 /// which runs may be on the same etcd. Such a run holds this entry too, until observations have told the two apart.
@@ -71,7 +70,7 @@ public final class DuplicateClusterGuard {
                             run,
                             same,
                             "Put " + other + " back into the configuration, reload Quorate, and end that run."))
-                    .filter(_ -> haveCommonFact("boot", seen, run.plan().fingerprint()));
+                    .filter(_ -> haveCommonBoot(seen, run.plan().fingerprint()));
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
         return switch (knownOverlaps.getOrDefault(clusterPair(queue, run), new ClusterOverlap.Unsure())) {
@@ -107,40 +106,28 @@ public final class DuplicateClusterGuard {
     }
 
     /// Only machine ids are compared, because a host may have rebooted between the two observations.
-    private static boolean mayBeSameEtcd(Fingerprint seen, Plan plan) {
-        var planned = plan.fingerprint();
-        if (clusterId(seen).isPresent()
-                && clusterId(planned).isPresent()
-                && !clusterId(seen).equals(clusterId(planned))) {
+    private static boolean mayBeSameEtcd(Fingerprint observed, Plan plan) {
+        var seen = new FingerprintReader(observed);
+        var planned = new FingerprintReader(plan.fingerprint());
+        if (seen.clusterId().isPresent()
+                && planned.clusterId().isPresent()
+                && !seen.clusterId().equals(planned.clusterId())) {
             return false;
         }
-        return haveCommonFact("machine", seen, planned)
-                || (clusterId(seen).map(plan.clusterId()::equals).orElseGet(() -> hasWalOfPlanMember(plan, seen))
-                        && Collections.disjoint(
-                                factsOfKind("machine", seen).keySet(),
-                                factsOfKind("machine", planned).keySet()));
-    }
-
-    private static boolean hasWalOfPlanMember(Plan plan, Fingerprint seen) {
-        return plan.start().seats().stream()
-                .anyMatch(seat -> factsOfKind("data", seen).values().stream()
-                        .anyMatch(data -> data.endsWith(" of " + seat.id())));
-    }
-
-    private static boolean haveCommonFact(String kind, Fingerprint one, Fingerprint other) {
+        var hasPlannedData = seen.clusterId()
+                .map(plan.clusterId()::equals)
+                .orElseGet(() -> plan.start().seats().stream().anyMatch(seat -> seen.hasLogOf(seat.id())));
         return !Collections.disjoint(
-                factsOfKind(kind, one).values(), factsOfKind(kind, other).values());
+                        seen.machineIds().values(), planned.machineIds().values())
+                || (hasPlannedData
+                        && Collections.disjoint(
+                                seen.machineIds().keySet(), planned.machineIds().keySet()));
     }
 
-    private static Map<String, String> factsOfKind(String kind, Fingerprint fingerprint) {
-        return fingerprint.facts().entrySet().stream()
-                .filter(fact -> fact.getKey().startsWith(kind + "/"))
-                .filter(fact -> !fact.getValue().equals(Fingerprint.NOT_REACHED))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    private static Optional<ClusterId> clusterId(Fingerprint fingerprint) {
-        return ClusterId.parse(fingerprint.facts().getOrDefault("cluster", ""));
+    private static boolean haveCommonBoot(Fingerprint one, Fingerprint other) {
+        return !Collections.disjoint(
+                new FingerprintReader(one).bootIds().values(),
+                new FingerprintReader(other).bootIds().values());
     }
 
     private static Set<ClusterName> clusterPair(RunQueue queue, RunProgress run) {

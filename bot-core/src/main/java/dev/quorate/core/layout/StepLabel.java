@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.ClusterCheck;
@@ -158,7 +159,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
     }
 
     private static boolean wasInitialLeader(Plan plan, MemberId member) {
-        return member.hex().equals(plan.fingerprint().facts().get("leader"));
+        return new FingerprintReader(plan.fingerprint()).leader().equals(Optional.of(member));
     }
 
     private static boolean endsRenewal(Plan plan, int number, CertificateCheck.Served check) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Fingerprint.Difference;
 import dev.quorate.core.cluster.MemberFact;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.Plan;
 import java.util.Comparator;
 import java.util.List;
@@ -214,10 +215,9 @@ public final class DriftText {
     /// A fingerprint has no labels, so the id tells members on one host apart.
     private static String nameOfMember(Fingerprint seen, String id) {
         var host = hostOfMember(seen, id);
-        var onHost = seen.facts().keySet().stream()
-                .filter(key -> key.startsWith("member/"))
-                .filter(key ->
-                        hostOfMember(seen, key.substring("member/".length())).equals(host));
+        var onHost = new FingerprintReader(seen)
+                .members().keySet().stream()
+                        .filter(other -> hostOfMember(seen, other.hex()).equals(host));
         return onHost.count() > 1 ? "member " + id + " on " + host : host;
     }
 

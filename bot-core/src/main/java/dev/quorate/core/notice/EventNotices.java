@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
@@ -259,15 +260,11 @@ public final class EventNotices {
     }
 
     private static String describeHealth(RunEvent.Verified event, Plan plan) {
-        var down = event.seen().facts().entrySet().stream()
-                .filter(fact ->
-                        fact.getKey().startsWith("health/") && fact.getValue().equals("down"))
-                .map(fact -> fact.getKey().substring("health/".length()))
-                .filter(id -> event.seen()
-                        .member(id)
-                        .filter(member -> !member.learner())
-                        .isPresent())
-                .map(id -> DriftText.nameOfMember(plan, event.seen(), id))
+        var facts = new FingerprintReader(event.seen());
+        var down = facts.members().entrySet().stream()
+                .filter(member -> !member.getValue().learner() && !facts.isHealthy(member.getKey()))
+                .map(member -> DriftText.nameOfMember(
+                        plan, event.seen(), member.getKey().hex()))
                 .toList();
         if (event.quorum().voters() == 0) {
             return "health: " + HealthText.describeAfterStep(event, plan);
@@ -281,8 +278,10 @@ public final class EventNotices {
     }
 
     private static String describeLeader(Plan plan, Fingerprint seen) {
-        var leader = seen.facts().get("leader");
-        return leader == null ? "" : " The leader is " + DriftText.nameOfMember(plan, seen, leader) + ".";
+        return new FingerprintReader(seen)
+                .leader()
+                .map(leader -> " The leader is " + DriftText.nameOfMember(plan, seen, leader.hex()) + ".")
+                .orElse("");
     }
 
     private static boolean isHostOutput(RunEvent event) {

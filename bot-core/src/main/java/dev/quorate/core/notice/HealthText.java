@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Availability;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
@@ -100,23 +101,19 @@ public final class HealthText {
     }
 
     private static long countLearners(Fingerprint seen) {
-        return seen.facts().entrySet().stream()
-                .filter(fact -> fact.getKey().startsWith("member/"))
-                .flatMap(fact -> MemberFact.parse(fact.getValue()).stream())
-                .filter(MemberFact::learner)
-                .count();
+        return new FingerprintReader(seen)
+                .members().values().stream().filter(MemberFact::learner).count();
     }
 
     private static boolean hasNoQuorum(Fingerprint seen) {
-        return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster")) && !mayHideQuorum(seen);
+        return new FingerprintReader(seen).hasNoQuorum() && !mayHideQuorum(seen);
     }
 
     /// If etcd runs on most hosts, the bot may only have failed to connect.
     private static boolean mayHideQuorum(Fingerprint seen) {
-        var running =
-                seen.hosts().stream().filter(host -> "up".equals(seen.facts().get("run/" + host)));
-        return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster"))
-                && 2 * running.count() > seen.hosts().size();
+        var facts = new FingerprintReader(seen);
+        var running = seen.hosts().stream().filter(facts::isRunningOn);
+        return facts.hasNoQuorum() && 2 * running.count() > seen.hosts().size();
     }
 
     /// Replaces the count of a plan that begins without a member that is seen healthy, although most of them run.

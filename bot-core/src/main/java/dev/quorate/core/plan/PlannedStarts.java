@@ -3,10 +3,10 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartRequest.Kind;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public record PlannedStarts(Plan plan) {
             return forward.forRecoveryUndo(Optional.empty(), others);
         }
         // A majority that served when the plan was made is put back as it was, without the copy that it lacked then.
-        var served = ClusterId.parse(plan.fingerprint().facts().getOrDefault("cluster", ""));
+        var served = new FingerprintReader(plan.fingerprint()).clusterId();
         var downPods = plan.start().seats().stream()
                 .filter(seat -> !seat.healthy())
                 .map(Arithmetic.Seat::address)

@@ -78,8 +78,8 @@ final class AdvicePlanner implements Planner {
                     Grammar.fillSlots(runbook.phrase(), command),
                     Optional.empty(),
                     "nobody");
-            return Optional.of(ClusterIdGuard.refuseIfForeign(
-                    PlanFactory.planAndWalk(runbook, ask, readFacts(runbook, seen)), seen));
+            var job = new PlanJob(runbook, ask, seen, readFacts(runbook, seen), Optional.empty(), Optional.empty());
+            return Optional.of(PlanPass.plan(PlanPass.ADVICE, job));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

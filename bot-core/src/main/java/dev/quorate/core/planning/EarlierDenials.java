@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Puts on a new plan who has denied the same request, and why. Otherwise asking again would find an approver who has
 /// not heard the objection. The words are part of the plan, so a vote covers them and the audit record keeps them.
-public record EarlierDenials(RunRecorder recorder, Clock clock) {
+record EarlierDenials(RunRecorder recorder, Clock clock) {
     private static final Duration MAX_DENIAL_AGE = Duration.ofDays(1);
 
     /// A plan can wait for a day before it is denied.
@@ -26,7 +26,7 @@ public record EarlierDenials(RunRecorder recorder, Clock clock) {
     private static final int LONGEST_REASON = 300;
 
     /// - `typed`: the request. If it is `ask again PLAN`, that plan's denial is shown however old it is
-    public Plan addTo(Plan plan, String typed) {
+    Plan addTo(Plan plan, String typed) {
         var repeated = InformalDecision.AGAIN
                 .matchPlanId(typed)
                 .flatMap(digest ->

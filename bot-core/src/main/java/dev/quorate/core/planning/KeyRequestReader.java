@@ -37,26 +37,26 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Reads the keys that `restore keys` or `revert keys` names, so that its runbook can plan from their counts.
-public record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch watch, RunRecorder recorder) {
+record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch watch, RunRecorder recorder) {
 
     private static final Duration READ_DEADLINE = Duration.ofSeconds(15);
 
     private static final String REVERT_KEYS = "revert-keys";
     private static final int MAX_NAME_LENGTH = 100;
 
-    public sealed interface Result {}
+    sealed interface Result {}
 
     /// `names` is for the asker's eyes only. It is empty if no key changes.
-    public record Read(ClusterState seen, Optional<Report> names) implements Result {}
+    record Read(ClusterState seen, Optional<Report> names) implements Result {}
 
-    public record Refused(Refusal refusal) implements Result {}
+    record Refused(Refusal refusal) implements Result {}
 
-    public static boolean isNeededFor(ParsedCommand.PlanRequest request) {
+    static boolean isNeededFor(ParsedCommand.PlanRequest request) {
         return request.slots().containsKey("PREFIX");
     }
 
     /// Reads nothing for another request, or for a cluster that the runbook refuses anyway.
-    public Result read(ParsedCommand.PlanRequest request, ClusterState seen, Consumer<String> progress) {
+    Result read(ParsedCommand.PlanRequest request, ClusterState seen, Consumer<String> progress) {
         if (!isNeededFor(request)
                 || !(seen.health() instanceof ClusterHealth.Clear health)
                 || !health.isAll(Generation.V3)

@@ -6,21 +6,17 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
-import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.runner.PlanWalk;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,12 +75,6 @@ public record PlanFactory(List<Runbook> runbooks) {
                         what,
                         "Its etcd is run by " + manager.word() + ", which would undo my changes.",
                         manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
-    }
-
-    /// Asks the runbook, and walks through its plan. Requests, advice and `check` all get their plans here.
-    static Planned planAndWalk(Runbook runbook, Ask ask, ClusterState seen) {
-        var planned = StatefulSetGuard.planOrRefuse(runbook, ask, seen);
-        return PlanWalk.refuseIfItWouldHalt(SharedHostGuard.refuseIfItNeedsSharedHost(planned, seen), seen);
     }
 
     static Optional<Distribution> findManagingDistro(Inventory cluster, ClusterState seen) {

@@ -151,11 +151,10 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
     private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, ClusterState seen)
             throws InterruptedException {
         var hasRights = ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
-        var tools = new RestoreToolSelector(cluster.hosts());
+
         var planned = new ArrayList<Planned>();
         for (var one : all) {
-            planned.add(tools.planWithWorkingTools(
-                    state -> planRepair(new Scenario(one.repair(), one.member(), state)), one.state()));
+            planned.add(planRepair(cluster, one));
         }
         var checks = new ArrayList<Trial>();
         for (var at = 0; at < all.size(); at++) {
@@ -201,7 +200,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
                 : inPods;
     }
 
-    private Planned planRepair(Scenario scenario) {
+    private Planned planRepair(ClusterReader cluster, Scenario scenario) throws InterruptedException {
         var name = scenario.repair().runbook;
         var slots = scenario.member()
                 .map(member ->
@@ -212,10 +211,10 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
                 .findFirst()
                 .orElseThrow();
         var ask = new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody");
-        var planned = PlanFactory.planAndWalk(runbook, ask, scenario.state());
-        return planned instanceof Plan plan
-                ? new SnapshotSpaceGuard(disk).requireSpace(plan, scenario.state())
-                : planned;
+        var access = Optional.of(new PlanJob.Access(cluster, disk));
+        return PlanPass.plan(
+                PlanPass.CHECK,
+                new PlanJob(runbook, ask, scenario.state(), scenario.state(), access, Optional.empty()));
     }
 
     /// Without a quorum there is no member list, so a recovery names a host.

@@ -1,77 +1,122 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.core.watch.Watch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/// Makes the plan that a person has requested, and runs its preflight check.
-public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk disk, Clock clock) {
+/// Makes the plan that a person has requested: it reads what the command needs, and then runs the list in
+/// [PlanPass].
+///
+/// - `addPast`: adds to an observation what the bot remembers of the cluster
+public record RequestPlanner(
+        PlanFactory planning,
+        Supplier<SnapshotProvider> snapshots,
+        UnaryOperator<ClusterState> addPast,
+        Watch watch,
+        RunRecorder recorder,
+        ApprovalPolicy policy,
+        Disk disk,
+        Clock clock) {
     /// The credentials are read from local files, without a call to etcd.
     private static final Duration CREDENTIALS_DEADLINE = Duration.ofSeconds(5);
 
-    /// `seen` is the observation with all that was read for the runbook.
-    /// `keyNames` are confidential.
-    public record Attempt(Planned planned, ClusterState seen, Optional<Report> keyNames) {
+    public sealed interface Result {}
 
-        public Attempt withKeyNames(Optional<Report> names) {
-            return new Attempt(planned, seen, names);
+    /// `forAsker` is confidential, and goes with a preview.
+    public record Made(Plan plan, ClusterState seen, Optional<Report> forAsker) implements Result {}
+
+    /// The refusal is about this state of the cluster, so the diagnosis belongs to it.
+    public record Refused(Refusal refusal, ClusterState seen) implements Result {}
+
+    /// The refusal is about the request, and must be posted as it is.
+    public record Declined(Refusal refusal) implements Result {}
+
+    /// Somebody who is not in the configuration may only preview, and only a plan that reads no keys.
+    public static boolean isOpenToAnybody(ParsedCommand.PlanRequest command) {
+        return command.preview() && !KeyRequestReader.isNeededFor(command);
+    }
+
+    public Result plan(Requester requester) throws InterruptedException {
+        var command = requester.command();
+        var cluster = requester.cluster();
+        var runbook = planning.findRunbook(command);
+        // Get the snapshot before the observation, which must be fresh when the plan is posted.
+        var snapshot = RequestedSnapshot.obtain(snapshots.get(), requester);
+        if (snapshot.supplied() instanceof SnapshotProvider.Failed(var refusal)) {
+            return new Declined(refusal);
         }
+        var observed = new Observer(clock).observe(cluster, new Purpose.PlanStart(runbook));
+        var request = new ObservedRequest(this, requester, snapshot, observed);
+        var busy = command.preview() ? Optional.<Refusal>empty() : requester.refuseIfBusy(observed);
+        if (busy.isPresent()) {
+            return refuse(request, busy.get(), observed);
+        }
+        var withPast = addPast.apply(observed);
+        var keys = new KeyRequestReader(snapshots.get(), cluster, watch, recorder);
+        return switch (keys.read(command, withPast, requester::tellProgress)) {
+            case KeyRequestReader.Refused(var refusal) -> refuse(request, refusal, withPast);
+            case KeyRequestReader.Read(var seen, var keyNames) -> runPasses(request, runbook, seen, keyNames);
+        };
     }
 
-    public ClusterState observe(ParsedCommand.PlanRequest planRequest) throws InterruptedException {
-        return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.findRunbook(planRequest)));
-    }
-
-    /// `withPast` is `seen` with what the bot remembers of the cluster.
-    public Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, ClusterState seen, ClusterState withPast)
+    private Result runPasses(ObservedRequest request, Runbook runbook, ClusterState seen, Optional<Report> forAsker)
             throws InterruptedException {
-        var runbook = planning.findRunbook(planRequest);
-        var objection = PlanFactory.refuseBeforePlanning(runbook, cluster.inventory(), withPast);
+        var command = request.requester().command();
+        var cluster = request.requester().cluster();
+        var objection = PlanFactory.refuseBeforePlanning(runbook, cluster.inventory(), seen);
         if (objection.isPresent()) {
-            return new Attempt(objection.get(), withPast, Optional.empty());
+            return refuse(request, objection.get(), seen);
         }
-        var slots = new TargetResolver(cluster.names(), seen).resolveSlots(planRequest.slots());
-        var ask = new Ask(planRequest.runbook(), seen.name(), slots, planRequest.reason(), asker);
-        var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(withPast, runbook));
-        var planned = ClusterIdGuard.refuseIfForeign(
-                new RestoreToolSelector(cluster.hosts())
-                        .planWithWorkingTools(state -> PlanFactory.planAndWalk(runbook, ask, state), complete),
-                withPast);
-        if (planned instanceof Plan plan) {
-            var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
-            var planner = planning.plannerWithoutReads(cluster.inventory());
-            var explained = new PlanCauseAnnotator(runbook, complete, planner)
-                    .annotate(new PlanClientAnnotator(plan, complete).annotate());
-            planned = readiness.decide(new RestoreTestRemark(seen.with(withPast.schedule())).addTo(explained));
+        var slots = new TargetResolver(cluster.names(), request.observed())
+                .resolveSlots(request.snapshot().exactSlots());
+        var asker = request.requester().person().map(Person::name).orElse("nobody");
+        var ask = new Ask(command.runbook(), seen.name(), slots, command.reason(), asker);
+        var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(seen, runbook));
+        var question = request.snapshot().askAboutLatest(complete);
+        if (question.isPresent()) {
+            return new Declined(question.get());
         }
-        if (planned instanceof Plan plan && !planRequest.preview()) {
-            planned = new SnapshotSpaceGuard(disk).requireSpace(plan, seen);
-        }
-        if (planned instanceof Plan plan) {
-            planned = cluster.inventory()
-                    .podNames()
-                    .addTo(cluster.names().memberNames().addTo(plan));
-        }
-        return new Attempt(planned, complete, Optional.empty());
+        var job = new PlanJob(
+                runbook, ask, seen, complete, Optional.of(new PlanJob.Access(cluster, disk)), Optional.of(request));
+        return switch (PlanPass.plan(command.preview() ? PlanPass.PREVIEW : PlanPass.REQUEST, job)) {
+            case Plan plan -> new Made(plan, complete, forAsker);
+            case Refusal refusal when refusal.code() == RefusalCode.SECOND_PERSON_NEEDED -> new Declined(refusal);
+            case Refusal refusal -> refuse(request, refusal, complete);
+        };
+    }
+
+    /// The question of which snapshot is meant goes before any refusal. It gets no diagnosis, because the advisor
+    /// would take out the command that it does not prefer.
+    private static Result refuse(ObservedRequest request, Refusal refusal, ClusterState seen) {
+        return request.snapshot()
+                .askAboutLatest(seen)
+                .<Result>map(Declined::new)
+                .orElseGet(() -> new Refused((Refusal) request.snapshot().addOrigin(refusal), seen));
     }
 
     /// Returns the plan as a script for a person. Empty for pods, and if no script can do the plan.
-    public Optional<String> writeScript(Plan plan, ClusterState seen) {
+    public static Optional<String> writeScript(Plan plan, ClusterState seen, ClusterReader cluster) {
         if (cluster.inventory().isStatefulSet()) {
             return Optional.empty();
         }

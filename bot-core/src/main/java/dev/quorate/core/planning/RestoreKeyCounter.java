@@ -19,12 +19,12 @@ import java.time.Duration;
 import java.util.List;
 
 /// Says on the card of a restore over a serving cluster what it does to the keys.
-public record RestoreKeyCounter(EtcdReader etcd, Clock clock) {
+record RestoreKeyCounter(EtcdReader etcd, Clock clock) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String UNCOUNTED = " how many keys this restore brings back, changes and removes";
 
     /// Returns any other plan as it is.
-    public Plan addTo(Plan plan, ClusterState seen) {
+    Plan addTo(Plan plan, ClusterState seen) {
         var file = plan.actions(Action.SendSnapshot.class).findFirst();
         if (file.isEmpty() || !(seen.health() instanceof ClusterHealth.Clear health)) {
             return plan;

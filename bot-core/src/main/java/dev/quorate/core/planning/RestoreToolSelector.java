@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
@@ -17,20 +16,14 @@ import java.util.function.Function;
 record RestoreToolSelector(HostReader hosts) {
     private static final Duration PROBE_DEADLINE = Duration.ofSeconds(20);
 
-    /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the preflight
-    /// check of the plan says why they fail.
-    Planned planWithWorkingTools(Function<ClusterState, Planned> runbook, ClusterState seen)
-            throws InterruptedException {
-        var planned = runbook.apply(seen);
-        var named = planned instanceof Plan plan ? listTools(plan) : List.<Probe.RestoreTool>of();
-        if (named.isEmpty()) {
-            return planned;
-        }
+    /// Returns the observation without the tools that fail. A host without a working one keeps its tools, so that
+    /// the preflight check of the plan says why they fail.
+    ClusterState dropFailingTools(Plan plan, ClusterState seen) throws InterruptedException {
         var narrowed = seen;
-        for (var view : BatchRunner.mapAllInParallel(named, tool -> dropFailingTools(tool, seen))) {
+        for (var view : BatchRunner.mapAllInParallel(listTools(plan), tool -> probeTools(tool, seen))) {
             narrowed = view.map(narrowed::with).orElse(narrowed);
         }
-        return runbook.apply(narrowed);
+        return narrowed;
     }
 
     private static List<Probe.RestoreTool> listTools(Plan plan) {
@@ -42,7 +35,7 @@ record RestoreToolSelector(HostReader hosts) {
     }
 
     /// Returns the host with only its working tools, if it has a choice and one of them restores.
-    private Optional<HostView> dropFailingTools(Probe.RestoreTool named, ClusterState seen) {
+    private Optional<HostView> probeTools(Probe.RestoreTool named, ClusterState seen) {
         if (!(seen.host(named.host()).orElse(null) instanceof HostView.Reached(var at, var evidence, var facts))
                 || facts.without(List.of(named.program())).restorer().isEmpty()) {
             return Optional.empty();

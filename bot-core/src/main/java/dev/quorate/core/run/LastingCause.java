@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -67,9 +67,7 @@ public record LastingCause(Finding finding, boolean isCertain) {
     }
 
     private static boolean hasRebooted(RunProgress run, Address host, ClusterState seen) {
-        var key = "boot/" + host;
-        return !Objects.equals(
-                run.plan().fingerprint().facts().get(key),
-                seen.fingerprint().facts().get(key));
+        return !new FingerprintReader(seen.fingerprint())
+                .hasSameBootAs(run.plan().fingerprint(), host);
     }
 }

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.fingerprint.FactChange;
+import dev.quorate.core.fingerprint.FactKind;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 /// The part of [StateDrift] that is about pods. A new pod has lost its hold, as a host loses its mask at a boot. But
 /// it has started etcd past the gate, perhaps from another template, so the run halts and repeats nothing.
 public final class PodDrift {
-    private static final Set<String> KINDS = Set.of("pod", "template", "configmap");
+    private static final Set<FactKind> KINDS = Set.of(FactKind.POD, FactKind.TEMPLATE, FactKind.CONFIGMAP);
 
     private PodDrift() {}
 
@@ -27,7 +29,9 @@ public final class PodDrift {
             return List.of();
         }
         return run.baseline().differences(now).stream()
-                .filter(one -> isAboutPod(one) && !one.is().isEmpty() && !isHarmless(run.plan(), run.begun(), one))
+                .map(FactChange::new)
+                .filter(one -> isAboutPod(one) && !one.isGone() && !isHarmless(run.plan(), run.begun(), one))
+                .map(FactChange::difference)
                 .toList();
     }
 
@@ -70,29 +74,31 @@ public final class PodDrift {
                 .distinct();
     }
 
-    static boolean isAboutPod(Fingerprint.Difference difference) {
-        return KINDS.contains(difference.kind());
+    static boolean isAboutPod(FactChange change) {
+        return KINDS.contains(change.kind());
     }
 
     /// A pod matters only until the plan's last action on it, and the plan may have deleted it itself. A ConfigMap
     /// that was not read for the plan, as in a run of version 0.5.0, counts from the step that first sees it.
-    static boolean isHarmless(Plan plan, int lastBegun, Fingerprint.Difference difference) {
-        if (difference.kind().equals("configmap") && difference.was().isEmpty()) {
+    static boolean isHarmless(Plan plan, int lastBegun, FactChange change) {
+        if (change.kind() == FactKind.CONFIGMAP && change.hasAppeared()) {
             return true;
         }
-        var host = difference.subject();
+
         var begun = plan.steps().subList(0, lastBegun);
-        var isOurs = difference.kind().equals("pod")
-                && actionsOn(host, begun).reversed().stream().limit(1).anyMatch(PodAction::endsPod);
+        var isOurs = change.kind() == FactKind.POD
+                && actionsOnPodOf(change, begun).reversed().stream().limit(1).anyMatch(PodAction::endsPod);
         return isOurs
-                || actionsOn(host, plan.steps().subList(lastBegun, plan.steps().size()))
+                || actionsOnPodOf(
+                                change,
+                                plan.steps().subList(lastBegun, plan.steps().size()))
                         .isEmpty();
     }
 
-    private static List<PodAction> actionsOn(String host, List<Step> steps) {
+    private static List<PodAction> actionsOnPodOf(FactChange change, List<Step> steps) {
         return steps.stream()
                 .flatMap(step -> step.action().as(PodAction.class).stream())
-                .filter(action -> action.host().value().equals(host))
+                .filter(action -> change.isOn(action.host()))
                 .toList();
     }
 }

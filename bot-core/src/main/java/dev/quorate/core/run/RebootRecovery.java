@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -50,12 +51,14 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
 
     /// Returns the hosts that are the same machines as before, with another boot id.
     public static List<RebootRecovery> findReboots(RunProgress run, ClusterState seen) {
-        var known = run.baseline().facts();
+        var known = new FingerprintReader(run.baseline());
+        var machineIds = known.machineIds();
+        var bootIds = known.bootIds();
         return seen.hosts().stream()
                 .filter(view -> view.pod().isEmpty()
                         && view.seen()
-                                .filter(facts -> facts.machineId().equals(known.get("machine/" + view.address()))
-                                        && !facts.bootId().equals(known.get("boot/" + view.address())))
+                                .filter(facts -> facts.machineId().equals(machineIds.get(view.address()))
+                                        && !facts.bootId().equals(bootIds.get(view.address())))
                                 .isPresent())
                 .map(view -> new RebootRecovery(run, view.address(), seen))
                 .toList();
@@ -88,13 +91,11 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                     ? Optional.empty()
                     : Optional.of("its data directory does not contain the member's write-ahead log");
         }
-        var key = "data/" + host;
-        var was = plan().fingerprint().facts().getOrDefault(key, "");
         var isSetAside = IntStream.rangeClosed(1, Math.max(run.begun(), run.verified()))
                 .anyMatch(number -> hostEffectOf(number) == HostEffect.NO_DATA);
         return isSetAside
                         || !plan().fingerprint().hasLogOn(host)
-                        || was.equals(seen.fingerprint().facts().get(key))
+                        || new FingerprintReader(seen.fingerprint()).hasSameDataAs(plan().fingerprint(), host)
                 ? Optional.empty()
                 : Optional.of("its data directory no longer contains the same write-ahead log");
     }
@@ -131,15 +132,15 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
 
     private static boolean hasJoined(RunProgress run, Address host, ClusterState seen) {
         var plan = run.plan();
-        var list = (seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline()).facts();
+        var withList = seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline();
         var added = plan.steps().subList(0, run.begun()).stream()
                 .flatMap(step -> step.action().adds().stream())
                 .reduce((_, later) -> later);
         return seen.wal(host)
                 .filter(log -> log.cluster().equals(plan.clusterId()))
-                .map(log -> list.get("member/" + log.member()))
+                .map(log -> new FingerprintReader(withList).members().get(log.member()))
                 .filter(member ->
-                        added.filter(url -> member.startsWith("[" + url + "]")).isPresent())
+                        added.stream().anyMatch(url -> member.peerUrls().equals(List.of(url.toString()))))
                 .isPresent();
     }
 

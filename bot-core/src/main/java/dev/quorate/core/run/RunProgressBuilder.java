@@ -7,6 +7,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// The mutable accumulator that folds a run's events into a [RunProgress].
 final class RunProgressBuilder {
@@ -212,9 +212,7 @@ final class RunProgressBuilder {
 
     /// What the step under way did on that host may be gone, so its outcome is unknown again.
     private void applyReboot(Address host, String boot) {
-        var facts = new TreeMap<>(baseline.facts());
-        facts.put("boot/" + host, boot);
-        baseline = new Fingerprint(facts);
+        baseline = new FingerprintReader(baseline).withBootId(host, boot);
         triesWithoutEffect = 0;
         if (phase == RunProgress.StepPhase.ACTED
                 && request.plan().step(mark.step()).action().effects().host().equals(Optional.of(host))) {

@@ -1,12 +1,14 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.fingerprint.FactChange;
+import dev.quorate.core.fingerprint.FactKind;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Effects.Fact;
@@ -16,10 +18,9 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,54 +55,48 @@ public final class StateDrift {
         return mark.isUndo() || plan.bringsBack(mark.step())
                 ? findBlockingUndo(plan, lastBegun, baseline, now)
                 : findUnexplained(plan, lastBegun, baseline, now).stream()
-                        .filter(difference -> !isNewBoot(difference))
+                        .filter(difference -> !isNewBoot(new FactChange(difference)))
                         .toList();
     }
 
     /// Whether one of these differences can never go away: a removed member's id does not return, and neither does a
     /// machine that was installed anew, or a deleted pod.
     public static boolean isPermanent(List<Fingerprint.Difference> differences) {
-        var hasList = differences.stream().noneMatch(one -> one.kind().equals("cluster"));
-        return differences.stream().anyMatch(one -> switch (one.kind()) {
-            case "member" -> hasList && one.is().isEmpty();
-            case "pod" -> !one.is().isEmpty();
-            case "machine" -> Stream.of(one.was(), one.is()).noneMatch(id -> id.isEmpty() || isUnreached(id));
+        var hasList = read(differences).noneMatch(change -> change.kind() == FactKind.CLUSTER);
+        return read(differences).anyMatch(change -> switch (change.kind()) {
+            case MEMBER -> hasList && change.isGone();
+            case POD -> !change.isGone();
+            case MACHINE -> !change.hasAppeared() && !change.isGone() && !change.isReachability();
             default -> false;
         });
     }
 
     /// Whether a member that this run has removed is in the member list again. The cluster has then lost data.
     public static boolean hasRemovedMemberBack(RunProgress run, List<Fingerprint.Difference> differences) {
-        return differences.stream().anyMatch(one -> isRemovedMemberBack(run.plan(), run.begun(), run.baseline(), one));
+        return read(differences).anyMatch(one -> isRemovedMemberBack(run.plan(), run.begun(), run.baseline(), one));
     }
 
     /// Whether all that differs is that a cluster without quorum has one again, and which members run for that.
     public static boolean isQuorumBack(List<Fingerprint.Difference> differences) {
-        return differences.stream()
-                        .anyMatch(one -> one.was().equals(Fingerprint.NO_QUORUM)
-                                && ClusterId.parse(one.is()).isPresent())
-                && differences.stream()
-                        .allMatch(one -> isClusterFact(one) || one.kind().equals("run"));
+        return read(differences).anyMatch(FactChange::isQuorumBack)
+                && read(differences).allMatch(change -> change.kind().isFromEtcd() || change.kind() == FactKind.RUN);
     }
 
-    private static boolean isNewBoot(Fingerprint.Difference difference) {
-        return difference.kind().equals("boot")
-                && !difference.was().isEmpty()
-                && !difference.is().isEmpty();
+    private static Stream<FactChange> read(List<Fingerprint.Difference> differences) {
+        return differences.stream().map(FactChange::new);
+    }
+
+    private static boolean isNewBoot(FactChange change) {
+        return change.kind() == FactKind.BOOT && !change.hasAppeared() && !change.isGone();
     }
 
     /// A boot starts an enabled unit, and etcd writes a log into an empty directory. The checks of the steps decide
     /// what that means.
-    private static boolean isStartedByBoot(Plan plan, Fingerprint now, Fingerprint.Difference difference) {
-        var key = "boot/" + difference.subject();
-        var boot = now.facts().get(key);
-        return boot != null
-                && !boot.equals(plan.fingerprint().facts().get(key))
-                && switch (difference.kind()) {
-                    case "run" -> difference.is().equals("up");
-                    case "data" -> difference.is().startsWith(difference.was().replace(" without a log", " of "));
-                    default -> false;
-                };
+    private static boolean isStartedByBoot(Plan plan, Fingerprint now, FactChange change) {
+        var seen = new FingerprintReader(now);
+        return change.showsStart()
+                && seen.bootIds().keySet().stream()
+                        .anyMatch(host -> change.isOn(host) && !seen.hasSameBootAs(plan.fingerprint(), host));
     }
 
     /// `lastBegun` is the last step that may have acted, 0 for none. The id of a member
@@ -123,21 +118,21 @@ public final class StateDrift {
                 || isQuorumLostAsPlanned(plan, lastBegun, now)
                 || isSplitOver(plan, lastBegun, baseline, now)
                 || isStoppedOnPurpose(plan, lastBegun, baseline, now);
-        return differences.stream()
-                .filter(difference -> !(ignoresClusterFacts && isClusterFact(difference)))
-                .filter(difference -> !(difference.kind().equals("run")
-                        && (leaving.contains(difference.subject()) || plan.renewsCertificates())))
-                .filter(difference -> !isExplained(difference, ours, touched)
-                        || isRemovedMemberBack(plan, lastBegun, baseline, difference))
-                .filter(difference ->
-                        !plan.restoresKeys() || List.of("cluster", "alarm").contains(difference.kind()))
-                .filter(difference -> !isStartedByBoot(plan, now, difference))
-                .filter(difference -> !isPlannedAlarmChange(plan, lastBegun, difference))
-                .filter(difference -> !isPlannedPromotion(plan, lastBegun, difference))
-                .filter(difference -> !isJoinedMemberRestarting(plan, difference))
-                .filter(difference -> !isHarmlessManifest(plan, difference))
-                .filter(difference ->
-                        !(PodDrift.isAboutPod(difference) && PodDrift.isHarmless(plan, lastBegun, difference)))
+        return read(differences)
+                .filter(change -> !(ignoresClusterFacts && change.kind().isFromEtcd()))
+                .filter(change ->
+                        !(change.kind() == FactKind.RUN && (isOnAny(leaving, change) || plan.renewsCertificates())))
+                .filter(change ->
+                        !isExplained(change, ours, touched) || isRemovedMemberBack(plan, lastBegun, baseline, change))
+                .filter(change ->
+                        !plan.restoresKeys() || change.kind() == FactKind.CLUSTER || change.kind() == FactKind.ALARM)
+                .filter(change -> !isStartedByBoot(plan, now, change))
+                .filter(change -> !isPlannedAlarmChange(plan, lastBegun, change))
+                .filter(change -> !isPlannedPromotion(plan, lastBegun, change))
+                .filter(change -> !isJoinedMemberRestarting(plan, change))
+                .filter(change -> !isHarmlessManifest(plan, change))
+                .filter(change -> !(PodDrift.isAboutPod(change) && PodDrift.isHarmless(plan, lastBegun, change)))
+                .map(FactChange::difference)
                 .toList();
     }
 
@@ -152,86 +147,65 @@ public final class StateDrift {
         var isLost = hasNoQuorum(now);
         var mayBeSplit = !plan.hostsBySplitSide().isEmpty()
                 && plan.steps().stream().limit(lastBegun).noneMatch(Step::pointOfNoReturn);
-        var isBack = hasNoQuorum(baseline)
-                && plan.clusterId().hex().equals(now.facts().get("cluster"));
-        return findUnexplained(plan, lastBegun, baseline, now).stream()
-                .filter(difference -> switch (difference.kind()) {
-                    case "cluster", "member" -> !isLost && !isBack && !mayBeSplit;
-                    case "machine" ->
-                        touched.contains(difference.subject())
-                                && !isUnreached(difference.is())
-                                && !isUnreached(difference.was());
+        var isBack = hasNoQuorum(baseline) && new FingerprintReader(now).isServedBy(plan.clusterId());
+        return read(findUnexplained(plan, lastBegun, baseline, now))
+                .filter(change -> switch (change.kind()) {
+                    case CLUSTER, MEMBER -> !isLost && !isBack && !mayBeSplit;
+                    case MACHINE -> isOnAny(touched, change) && !change.isReachability();
                     default -> false;
                 })
+                .map(FactChange::difference)
                 .toList();
     }
 
-    private static boolean isUnreached(String machine) {
-        return machine.equals(Fingerprint.NOT_REACHED);
+    private static boolean isOnAny(Set<Address> hosts, FactChange change) {
+        return hosts.stream().anyMatch(change::isOn);
     }
 
     /// Returns the next baseline after a step was verified: the new fingerprint, but with the old facts where the
     /// new ones are unexplained. A change during a step thus stops the run before its next step, unless it is gone
     /// by then.
     static Fingerprint nextBaseline(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
-        var facts = new TreeMap<>(now.facts());
-        findUnexplained(plan, lastBegun, baseline, now).forEach(strange -> {
-            if (strange.was().isEmpty()) {
-                facts.remove(strange.key());
-            } else {
-                facts.put(strange.key(), strange.was());
-            }
-        });
-        return new Fingerprint(facts);
+        return new FingerprintReader(now).without(findUnexplained(plan, lastBegun, baseline, now));
     }
 
     /// etcd never gives out a removed id again. If it is back, the others have fallen back to old disks, or have
     /// founded the cluster again. The data of the removed member may then be the only copy.
-    private static boolean isRemovedMemberBack(
-            Plan plan, int lastBegun, Fingerprint baseline, Fingerprint.Difference difference) {
+    private static boolean isRemovedMemberBack(Plan plan, int lastBegun, Fingerprint baseline, FactChange change) {
         return !hasNoQuorum(baseline)
-                && difference.kind().equals("member")
-                && difference.was().isEmpty()
+                && change.kind() == FactKind.MEMBER
+                && change.hasAppeared()
                 && explainedFacts(plan, lastBegun)
-                        .anyMatch(fact ->
-                                fact instanceof Fact.Exit(var id) && id.hex().equals(difference.subject()));
+                        .anyMatch(fact -> fact instanceof Fact.Exit(var id) && change.isAbout(id));
     }
 
     /// etcd may raise an alarm for more members until the step that disarms it. That alarm is the reason for the plan.
     /// NOSPACE also returns after that step, as long as the database is full.
-    private static boolean isPlannedAlarmChange(Plan plan, int lastBegun, Fingerprint.Difference difference) {
-        var mayReturn = difference.key().endsWith("/" + Alarm.Kind.NOSPACE);
-        var steps = difference.is().isEmpty()
+    private static boolean isPlannedAlarmChange(Plan plan, int lastBegun, FactChange change) {
+        var mayReturn = change.isAlarm(Alarm.Kind.NOSPACE);
+        var steps = change.isGone()
                 ? plan.steps().subList(0, lastBegun)
                 : plan.steps().subList(mayReturn ? 0 : lastBegun, plan.steps().size());
-        return difference.kind().equals("alarm")
-                && steps.stream()
-                        .flatMap(step -> step.effects().explains().stream())
-                        .anyMatch(fact -> fact instanceof Fact.Alarms(var kind)
-                                && difference.key().endsWith("/" + kind));
+        return steps.stream()
+                .flatMap(step -> step.effects().explains().stream())
+                .anyMatch(fact -> fact instanceof Fact.Alarms(var kind) && change.isAlarm(kind));
     }
 
     /// A second manifest of etcd matters only if it appears, on a host that the plan works on.
-    private static boolean isHarmlessManifest(Plan plan, Fingerprint.Difference difference) {
-        return difference.kind().equals("manifest")
-                && (difference.is().isEmpty()
-                        || plan.focus().stream()
-                                .noneMatch(host -> difference.subject().startsWith(host.address() + "/")));
+    private static boolean isHarmlessManifest(Plan plan, FactChange change) {
+        return change.kind() == FactKind.MANIFEST
+                && (change.isGone() || plan.focus().stream().noneMatch(host -> change.isOn(host.address())));
     }
 
     /// Whether a learner that existed before this plan was promoted by it and is otherwise unchanged.
-    private static boolean isPlannedPromotion(Plan plan, int lastBegun, Fingerprint.Difference difference) {
-        return difference.kind().equals("member")
-                && MemberFact.parse(difference.was())
-                        .filter(was -> was.learner()
-                                && MemberFact.parse(difference.is()).equals(Optional.of(was.promoted())))
-                        .filter(was -> explainedFacts(plan, lastBegun)
-                                .anyMatch(fact -> fact instanceof Fact.Promotion(var url) && was.isAt(url)))
-                        .isPresent();
+    private static boolean isPlannedPromotion(Plan plan, int lastBegun, FactChange change) {
+        return change.kind() == FactKind.MEMBER
+                && explainedFacts(plan, lastBegun)
+                        .anyMatch(fact -> fact instanceof Fact.Promotion(var url) && change.isPromotionAt(url));
     }
 
     private static boolean hasNoQuorum(Fingerprint observed) {
-        return Fingerprint.NO_QUORUM.equals(observed.facts().get("cluster"));
+        return new FingerprintReader(observed).hasNoQuorum();
     }
 
     /// Once a step has started a member, a cluster that had no quorum may have one again.
@@ -249,7 +223,7 @@ public final class StateDrift {
     /// Once a step has stopped the member that was a cluster of its own, the others can be seen.
     private static boolean isSplitOver(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         return baseline.isSplit()
-                && (plan.clusterId().hex().equals(now.facts().get("cluster"))
+                && (new FingerprintReader(now).isServedBy(plan.clusterId())
                         || (hasNoQuorum(now) && findJoinedMember(plan).isPresent()))
                 && effectsSoFar(plan, lastBegun).anyMatch(Effects::stops);
     }
@@ -278,16 +252,17 @@ public final class StateDrift {
     }
 
     /// That member may need a restart to drop its temporary settings.
-    private static boolean isJoinedMemberRestarting(Plan plan, Fingerprint.Difference difference) {
-        return List.of("health", "version").contains(difference.kind())
-                && findJoinedMember(plan).map(MemberId::hex).equals(Optional.of(difference.subject()));
+    private static boolean isJoinedMemberRestarting(Plan plan, FactChange change) {
+        return (change.kind() == FactKind.HEALTH || change.kind() == FactKind.VERSION)
+                && findJoinedMember(plan).stream().anyMatch(change::isAbout);
     }
 
     /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The
     /// restore was approved for a cluster that serves, so a quorum that comes and goes meanwhile changes nothing.
     private static boolean isStoppedOnPurpose(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         var isMeant = plan.makesItAnew()
-                ? !hasNoQuorum(plan.fingerprint()) && (hasNoQuorum(now) || isSameCluster(plan.fingerprint(), now))
+                ? !hasNoQuorum(plan.fingerprint())
+                        && (hasNoQuorum(now) || new FingerprintReader(now).hasSameClusterAs(plan.fingerprint()))
                 : (!hasNoQuorum(baseline) || !plan.hostsBySplitSide().isEmpty())
                         && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return isMeant
@@ -298,38 +273,26 @@ public final class StateDrift {
                         .noneMatch(effects -> effects.starts().isPresent());
     }
 
-    private static boolean isSameCluster(Fingerprint one, Fingerprint other) {
-        return Objects.equals(one.facts().get("cluster"), other.facts().get("cluster"));
-    }
-
-    private static boolean isClusterFact(Fingerprint.Difference difference) {
-        return switch (difference.kind()) {
-            case "cluster", "leader", "member", "health", "version", "alarm" -> true;
-            default -> false;
+    private static boolean isExplained(FactChange change, Set<MemberId> members, Set<Address> hosts) {
+        var isOurMember = members.stream().anyMatch(change::isAbout);
+        return switch (change.kind()) {
+            case LEADER -> true;
+            case HEALTH -> change.isRecovery() || isOurMember;
+            case VERSION -> change.hasAppeared() || isOurMember;
+            case MEMBER -> isOurMember;
+            case UNIT, RUN, DATA -> isOnAny(hosts, change);
+            case CLUSTER, ALARM, MACHINE, BOOT, MANIFEST, POD, TEMPLATE, CONFIGMAP, OTHER -> false;
         };
     }
 
-    private static boolean isExplained(Fingerprint.Difference difference, Set<String> members, Set<String> hosts) {
-        return switch (difference.kind()) {
-            case "leader" -> true;
-            case "health" ->
-                (difference.is().equals("healthy") && difference.was().equals("down"))
-                        || members.contains(difference.subject());
-            case "version" -> difference.was().isEmpty() || members.contains(difference.subject());
-            case "member" -> members.contains(difference.subject());
-            case "unit", "run", "data" -> hosts.contains(difference.subject());
-            default -> false;
-        };
-    }
-
-    /// Hex ids of the members that the steps so far remove or add.
-    private static Set<String> changedMemberIds(Plan plan, int lastBegun, Fingerprint observed) {
+    /// Returns the members that the steps so far remove or add.
+    private static Set<MemberId> changedMemberIds(Plan plan, int lastBegun, Fingerprint observed) {
         return explainedFacts(plan, lastBegun)
                 .flatMap(fact -> switch (fact) {
-                    case Fact.Member(var id) -> Stream.of(id.hex());
-                    case Fact.MemberAt(var url) -> memberIdsAt(url, observed).stream();
+                    case Fact.Member(var id) -> Stream.of(id);
+                    case Fact.MemberAt(var url) -> memberIdsAt(url, observed);
                     case Fact.Host _, Fact.Exit _, Fact.Promotion _, Fact.Alarms _, Fact.Identity _ ->
-                        Stream.<String>empty();
+                        Stream.<MemberId>empty();
                 })
                 .collect(Collectors.toCollection(HashSet::new));
     }
@@ -342,31 +305,28 @@ public final class StateDrift {
         return effectsSoFar(plan, lastBegun).flatMap(effects -> effects.explains().stream());
     }
 
-    /// Returns the hex ids of the members at a peer URL.
-    private static Set<String> memberIdsAt(Url url, Fingerprint observed) {
-        return observed.facts().keySet().stream()
-                .filter(key -> key.startsWith("member/"))
-                .map(key -> key.substring("member/".length()))
-                .filter(id ->
-                        observed.member(id).filter(member -> member.isAt(url)).isPresent())
-                .collect(Collectors.toSet());
+    private static Stream<MemberId> memberIdsAt(Url peerUrl, Fingerprint observed) {
+        return new FingerprintReader(observed)
+                .members().entrySet().stream()
+                        .filter(member -> member.getValue().isAt(peerUrl))
+                        .map(Map.Entry::getKey);
     }
 
     /// Returns the hosts of the members removed so far. etcd exits there on its own, before a step stops its unit.
-    private static Set<String> removedMemberHosts(Plan plan, int lastBegun) {
+    private static Set<Address> removedMemberHosts(Plan plan, int lastBegun) {
         var gone = explainedFacts(plan, lastBegun)
                 .flatMap(fact -> fact instanceof Fact.Exit(var id) ? Stream.of(id) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
                 .filter(seat -> gone.contains(seat.id()))
-                .map(seat -> seat.address().value())
+                .map(seat -> seat.address())
                 .collect(Collectors.toSet());
     }
 
     /// Returns the hosts touched so far.
-    private static Set<String> touchedHosts(Plan plan, int lastBegun) {
+    private static Set<Address> touchedHosts(Plan plan, int lastBegun) {
         return explainedFacts(plan, lastBegun)
-                .flatMap(fact -> fact instanceof Fact.Host(var host) ? Stream.of(host.value()) : Stream.empty())
+                .flatMap(fact -> fact instanceof Fact.Host(var host) ? Stream.of(host) : Stream.empty())
                 .collect(Collectors.toSet());
     }
 }

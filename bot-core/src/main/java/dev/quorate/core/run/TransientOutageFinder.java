@@ -3,8 +3,9 @@ package dev.quorate.core.run;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
@@ -20,13 +21,12 @@ public final class TransientOutageFinder {
 
     /// Returns the names of what is missing: hosts, or `the quorum`.
     public static List<String> findMissing(RunProgress run, ClusterState seen) {
-        var before = run.baseline().facts();
+        var reached = new FingerprintReader(run.baseline()).machineIds().keySet();
         var hosts = seen.hosts().stream()
                 .filter(host -> host.seen().isEmpty())
-                .map(host -> host.address().value())
-                .filter(host -> !before.getOrDefault("machine/" + host, Fingerprint.NOT_REACHED)
-                                .equals(Fingerprint.NOT_REACHED)
-                        || run.plan().podOn(new Address(host)).isPresent());
+                .map(HostView::address)
+                .filter(host -> reached.contains(host) || run.plan().podOn(host).isPresent())
+                .map(Address::value);
         var members = seen.health() instanceof ClusterHealth.Clear health
                 ? health.members().stream()
                         .filter(member -> !health.healthy(member) && wasHealthy(run, member))
@@ -51,7 +51,7 @@ public final class TransientOutageFinder {
 
     /// The baseline alone does not tell, because it takes in whatever happens to the members that the run has started.
     private static boolean wasHealthy(RunProgress run, Member member) {
-        return "healthy".equals(run.baseline().facts().get("health/" + member.id()))
+        return new FingerprintReader(run.baseline()).isHealthy(member.id())
                 || verifiedSteps(run)
                         .flatMap(step -> step.action().effects().starts().stream())
                         .anyMatch(start -> member.hasPeerUrl(start.peerUrl()));
@@ -59,7 +59,7 @@ public final class TransientOutageFinder {
 
     /// A saved snapshot does not show that there is a quorum: the plan may have stopped the cluster since.
     private static boolean hadQuorum(RunProgress run) {
-        return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
+        return !new FingerprintReader(run.baseline()).hasNoQuorum()
                 || verifiedSteps(run)
                         .map(Step::after)
                         .anyMatch(check ->

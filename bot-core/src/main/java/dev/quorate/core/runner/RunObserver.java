@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -223,10 +224,11 @@ final class RunObserver implements AutoCloseable {
     }
 
     static List<Address> lostHosts(Fingerprint planned, boolean isDisaster) {
-        var facts = planned.facts();
-        var isRecovery = isDisaster || Fingerprint.NO_QUORUM.equals(facts.get("cluster"));
+        var facts = new FingerprintReader(planned);
+        var isRecovery = isDisaster || facts.hasNoQuorum();
+        var reached = facts.machineIds().keySet();
         return planned.hosts().stream()
-                .filter(host -> isRecovery && Fingerprint.NOT_REACHED.equals(facts.get("machine/" + host)))
+                .filter(host -> isRecovery && !reached.contains(host))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.history.StableKeys;
 import dev.quorate.core.observe.RunEvidenceChecker;
@@ -81,7 +82,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
     boolean keepsWhatServes() {
         return plan.survivor().isEmpty()
                 && !plan.makesItAnew()
-                && plan.clusterId().hex().equals(plan.fingerprint().facts().get("cluster"));
+                && new FingerprintReader(plan.fingerprint()).isServedBy(plan.clusterId());
     }
 
     private Optional<String> findSnapshotPath() {

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.plan.Action;
@@ -28,7 +29,6 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -133,7 +133,7 @@ record StepAttempt(Plan plan, Mark mark) {
     /// A recovery or a restore may begin by stopping members that answer under another id than the one that it ends
     /// with. The undo of a restore brings that id back.
     private boolean isApproved(ClusterId id) {
-        var mayAnswerAtStart = id.hex().equals(plan.fingerprint().facts().get("cluster"))
+        var mayAnswerAtStart = new FingerprintReader(plan.fingerprint()).isServedBy(id)
                 || !plan.hostsBySplitSide().isEmpty();
         Predicate<Effects> startsPlannedId = effects -> effects.quorum() instanceof Change.StandAlone
                 || (plan.makesItAnew() && !mark.isUndo() && effects.runsUnit());
@@ -220,9 +220,7 @@ record StepAttempt(Plan plan, Mark mark) {
                 && !(hasServed && removesMemberOrData())
                 && !(health instanceof ClusterHealth.Clear)
                 && (isSplitWithoutQuorumOver(health)
-                        || Objects.equals(
-                                plan.fingerprint().facts().get("cluster"),
-                                Fingerprint.ofHealth(health).facts().get("cluster")));
+                        || new FingerprintReader(plan.fingerprint()).hasSameClusterAs(Fingerprint.ofHealth(health)));
     }
 
     /// The stop of a stray newcomer leaves the real cluster, which has no quorum until that host joins.

@@ -102,14 +102,7 @@ final class StepDecider {
         }
         var objection = attempt.findObjection(seen);
         if (objection.isPresent()) {
-            if (seen.health() instanceof ClusterHealth.Clear health
-                    && health.leader().isNobody()) {
-                // An election takes seconds, and needs no person.
-                return onUnmetPrecondition(progress, attempt, seen, new Verdict.Not(objection.get(), false));
-            }
-            return RebootHandler.hasLeadReturned(progress, seen)
-                    ? new MoveLeaderAgain(seen, objection.get())
-                    : onObjection(progress, seen, objection.get());
+            return onGuardObjection(progress, attempt, seen, objection.get());
         }
         if (!mark.isUndo() && RebootRecovery.evaluateNextPrecondition(progress, seen) instanceof Verdict.Not unmet) {
             return onUnmetPrecondition(progress, attempt, seen, unmet);
@@ -117,7 +110,20 @@ final class StepDecider {
         return afterLastReadings(progress, attempt, seen);
     }
 
-    /// The history and the preflight checks are read at the same time, because each mostly waits.
+    private StepDecision onGuardObjection(RunProgress progress, StepAttempt attempt, ClusterState seen, String why)
+            throws InterruptedException {
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && health.leader().isNobody()) {
+            // Wait for a leader, because an election takes seconds and needs no person.
+            return onUnmetPrecondition(progress, attempt, seen, new Verdict.Not(why, false));
+        }
+        return RebootHandler.hasLeadReturned(progress, seen)
+                ? new MoveLeaderAgain(seen, why)
+                : onObjection(progress, seen, why);
+    }
+
+    /// Checks the data and runs the preflight checks, where they are due. Both run at once, because each mostly
+    /// waits.
     private StepDecision afterLastReadings(RunProgress progress, StepAttempt attempt, ClusterState seen)
             throws InterruptedException {
         var mark = attempt.mark();

@@ -45,8 +45,8 @@ final class RestoreToolSelectorTest {
                     host.tools = List.of(IN_IMAGE, ON_HOST, "/usr/bin/etcdctl");
                 })
                 .state();
-        var plan = (Plan) new RestoreToolSelector(new Hosts(List.of(failing)))
-                .planWithWorkingTools(RestoreToolSelectorTest::restoring, seen);
+        var plan =
+                restoring(new RestoreToolSelector(new Hosts(List.of(failing))).dropFailingTools(restoring(seen), seen));
         return ((Action.RestoreData) plan.step(1).action()).program();
     }
 

@@ -100,15 +100,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        if (!given.has(ADD_PERSON) && (given.has(ACCOUNTS) || given.has(GROUPS))) {
-            throw given.usageError("--accounts and --groups need --add-person.");
-        }
-        if (given.has(ChatOptions.SET) && !given.has(ADD_CHAT)) {
-            throw given.usageError("--set needs --add-chat.");
-        }
-        if (given.has(ADD_CHAT) && given.has(ADD_SSH)) {
-            throw given.usageError("Run --add-chat and --add-ssh as two commands.");
-        }
+        refuseMismatchedFlags();
         var chat = given.get(ADD_CHAT).map(room -> ChatOptions.parse(given, ADD_CHAT, room));
         if (chat.isPresent() && !ConfigurationFinder.isBlank(findConfigToEditOrWrite())) {
             return addChat(chat.get());
@@ -136,6 +128,18 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         }
         // A missing token must show before the configuration is written.
         return writeNew(setup, config, chat.isPresent() ? Optional.of(chat.get().complete(streams.dialog())) : chat);
+    }
+
+    private void refuseMismatchedFlags() {
+        if (!given.has(ADD_PERSON) && (given.has(ACCOUNTS) || given.has(GROUPS))) {
+            throw given.usageError("--accounts and --groups need --add-person.");
+        }
+        if (given.has(ChatOptions.SET) && !given.has(ADD_CHAT)) {
+            throw given.usageError("--set needs --add-chat.");
+        }
+        if (given.has(ADD_CHAT) && given.has(ADD_SSH)) {
+            throw given.usageError("Run --add-chat and --add-ssh as two commands.");
+        }
     }
 
     private int writeNew(SetupWizard setup, Path config, Optional<NewChat> chat)

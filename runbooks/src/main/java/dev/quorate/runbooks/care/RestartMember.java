@@ -67,10 +67,9 @@ public final class RestartMember extends BuiltInRunbook {
                         .map(objection -> MemberRestart.refuseWhileOneIsDown(
                                 now, refusals, RefusalFactory.codeOf(objection), objection.why(), objection.remedy())))
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
-        return refusal.isPresent()
-                ? refusal.get()
-                : MemberGuards.planWithLauncher(
-                        now, member.address(), refusals, place -> planOnHost(now, member, place, refusals));
+        return refusal.map(Planned.class::cast)
+                .or(() -> MemberGuards.findObstacle(now, member.address(), refusals))
+                .orElseGet(() -> planOnHost(now, member, Launcher.at(member.address(), now.seen()), refusals));
     }
 
     private static Planned planOnHost(PlanContext now, Member member, Launcher place, RefusalFactory refusals) {

@@ -22,6 +22,7 @@ import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
@@ -103,7 +104,8 @@ public final class RestartMembers extends BuiltInRunbook {
                     "Several members run on " + host + ", and I support one etcd per host.",
                     "Restart them by hand, one at a time and the leader last.");
         }
-        return MemberGuards.planWithLauncher(now, host, refusals, place -> {
+        return MemberGuards.findObstacle(now, host, refusals).orElseGet(() -> {
+            var place = Launcher.at(host, now.seen());
             var restart = new MemberRestart(now, member, place);
             var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
             var refusal = MemberGuards.of(now, refusals, place).checkRestart(member);

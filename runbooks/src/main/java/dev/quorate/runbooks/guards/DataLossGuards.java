@@ -12,9 +12,11 @@ import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Shared;
@@ -23,6 +25,7 @@ import dev.quorate.core.cluster.V2Writes;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
@@ -198,6 +201,25 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                                 : warnOfUnknownHistory(new Copies(seen, health), member))
                         .stream())
                 .toList();
+    }
+
+    static List<Remark> noteStrandedWrites(ClusterState seen, Plan plan) {
+        return plan.typedRemarks().has(Remark.Kind.STRANDED_WRITES)
+                ? List.of()
+                : new KeptCopies(seen)
+                        .stranded().stream()
+                                .map(words -> Remark.of(Remark.Kind.STRANDED_WRITES, words))
+                                .toList();
+    }
+
+    static List<Remark> noteV2Keys(ClusterState seen, Plan plan) {
+        var isNeeded = plan.generation() == Generation.V3
+                && seen.hasV2Keys()
+                && plan.steps().stream()
+                        .anyMatch(step ->
+                                step.effects().host().isPresent() || step.after() instanceof DataCheck.SameData);
+        var words = "Clients have written v2 keys. No snapshot contains those, and I cannot compare hidden ones.";
+        return isNeeded ? List.of(Remark.of(Remark.Kind.V2_KEYS, words)) : List.of();
     }
 
     /// The volume of a pod is read only during the run.

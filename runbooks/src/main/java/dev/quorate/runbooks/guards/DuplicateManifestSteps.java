@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /// Makes a plan take other manifests of etcd out of kubelet's folder, so that kubelet starts what the plan means.
 /// They go right after kubelet has stopped: a running kubelet would restart etcd when one of them disappears.
-public final class DuplicateManifestSteps {
+final class DuplicateManifestSteps {
     private DuplicateManifestSteps() {}
 
     /// A second manifest of etcd on a host.
@@ -33,11 +33,10 @@ public final class DuplicateManifestSteps {
         }
     }
 
-    public static Planned addTo(ClusterState seen, Planned planned) {
-        return planned instanceof Plan plan && !plan.focus().isEmpty() ? addTo(seen, plan) : planned;
-    }
-
-    private static Planned addTo(ClusterState seen, Plan plan) {
+    static Planned addTo(ClusterState seen, Plan plan) {
+        if (plan.focus().isEmpty()) {
+            return plan;
+        }
         var steps = new ArrayList<>(plan.steps());
         var remarks = new ArrayList<String>();
         for (var duplicate : findDuplicates(seen)) {

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Removes the masks and drop-ins of an earlier plan that did not finish. That takes a plan of its own: while they are
@@ -36,18 +35,16 @@ import java.util.stream.Collectors;
 public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
     private record HostLeftovers(Address host, HostView.UnitFacts unit, List<String> dropIns, boolean mask) {}
 
-    /// Returns the plan that clears the way for work on this host, or `otherwise` if nothing of ours is in the way.
-    public static Planned cleanUpOrElse(PlanContext now, Address host, Supplier<Planned> otherwise) {
-        return new LeftoverCleanupPlanner(now.ask(), now.seen())
-                .plan(List.of(host), Arithmetic.of(now.health()))
-                .orElseGet(otherwise);
+    /// Returns the plan that clears the way for work on this host. Empty if nothing of ours is in the way.
+    public static Optional<Planned> planIfNeeded(PlanContext now, Address host) {
+        return new LeftoverCleanupPlanner(now.ask(), now.seen()).plan(List.of(host), Arithmetic.of(now.health()));
     }
 
-    /// Like `cleanUpOrElse`, and refuses if the host cannot be worked on.
+    /// Makes the plan if the host can be worked on, and needs no cleanup first.
     public static Planned planOnCleanHost(
             PlanContext now, Address host, RefusalFactory refusals, Function<EtcdHost, Planned> plan) {
         return EtcdHost.planOnHost(
-                host, now.seen(), refusals, place -> cleanUpOrElse(now, host, () -> plan.apply(place)));
+                host, now.seen(), refusals, place -> planIfNeeded(now, host).orElseGet(() -> plan.apply(place)));
     }
 
     /// There is a plan if a host that the request `needs` is masked, or if any has our drop-ins. It clears all hosts

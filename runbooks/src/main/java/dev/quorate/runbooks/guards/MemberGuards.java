@@ -5,13 +5,13 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.SystemdLauncher;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// The reasons on a member's host, or in its pod, to refuse the steps of its [Launcher].
 public sealed interface MemberGuards permits SystemdGuards, PodGuards {
@@ -22,14 +22,14 @@ public sealed interface MemberGuards permits SystemdGuards, PodGuards {
         };
     }
 
-    /// Makes the plan for what runs etcd at this address. Refuses if that cannot be worked on, and first cleans up
-    /// after an unfinished plan.
-    static Planned planWithLauncher(
-            PlanContext now, Address host, RefusalFactory refusals, Function<Launcher, Planned> plan) {
-        return ObservedPod.at(host, now.seen())
-                .map(pod -> plan.apply(new PodLauncher(pod)))
-                .orElseGet(() -> LeftoverCleanupPlanner.planOnCleanHost(
-                        now, host, refusals, place -> plan.apply(place.launcher())));
+    /// Returns what keeps a plan off this host: a refusal if it cannot be worked on, or the plan that first cleans
+    /// up after an unfinished one. If this is empty, [Launcher#at] has a launcher.
+    static Optional<Planned> findObstacle(PlanContext now, Address host, RefusalFactory refusals) {
+        return ObservedPod.at(host, now.seen()).isPresent()
+                ? Optional.empty()
+                : EtcdHost.refuseIfUnusable(host, now.seen(), refusals)
+                        .map(Planned.class::cast)
+                        .or(() -> LeftoverCleanupPlanner.planIfNeeded(now, host));
     }
 
     /// Returns why the member should not be rebuilt there.

@@ -3,16 +3,12 @@ package dev.quorate.runbooks.guards;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Remark;
 import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
@@ -22,66 +18,43 @@ import dev.quorate.runbooks.steps.ObservedVersions;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.StartingVersion;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
-/// Entry points for planning that runbooks share. Each one refuses if its preconditions do not hold.
+/// Entry points for planning that runbooks share. Each one refuses if its preconditions do not hold. A plan then
+/// goes through the list in [RunbookPass].
 public final class PlanPipeline {
     private PlanPipeline() {}
 
     /// Makes the plan if the cluster can be seen clearly and has a quorum, and refuses otherwise.
     public static Planned planWithQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
-        return planAndReview(seen, observed -> switch (observed.health()) {
+        return planAndApply(EnumSet.allOf(RunbookPass.class), seen, observed -> switch (observed.health()) {
             case ClusterHealth.Blind _ -> RefusalFactory.forRequest(ask).refuseUnclearCluster(observed);
             case ClusterHealth.NoQuorum _ ->
                 RefusalFactory.forRequestWithoutQuorum(ask).refuseUnclearCluster(observed);
             case ClusterHealth.Clear health -> {
                 var now = new PlanContext(ask, observed, health);
                 var refusal = refuseIfUnplannable(now);
-                yield refusal.isPresent() ? refusal.get() : VersionHazards.applyTo(now, plan.apply(now));
+                yield refusal.isPresent() ? refusal.get() : plan.apply(now);
             }
         });
     }
 
-    /// Completes what a runbook has planned: duplicate manifests are moved away, retired hosts are locked, dependent
-    /// units are started again, and the gate is asked about each start.
+    /// For a runbook that needs no quorum. The members may not tell their versions then, so it must report the
+    /// hazards of a release itself.
     public static Planned planAndReview(ClusterState seen, Function<ClusterState, Planned> plan) {
+        return planAndApply(EnumSet.complementOf(EnumSet.of(RunbookPass.VERSION_HAZARDS)), seen, plan);
+    }
+
+    /// If systemd awaits a reload, the list runs again as if that were done, so that one refusal names all manual
+    /// work.
+    private static Planned planAndApply(
+            Set<RunbookPass> passes, ClusterState seen, Function<ClusterState, Planned> plan) {
         return ManualWorkCollector.planIgnoringReloads(
-                seen, observed -> completeAndReview(observed, plan.apply(observed)));
-    }
-
-    private static Planned completeAndReview(ClusterState seen, Planned planned) {
-        var whole = DuplicateManifestSteps.addTo(seen, planned);
-        return whole instanceof Plan plan
-                ? new StartSafetyReview(
-                                seen,
-                                DependentUnitSteps.addTo(
-                                        seen,
-                                        noteStrandedWrites(seen, StartLockSteps.addTo(seen, plan))
-                                                .withMoreRemarks(DataLossGuards.warnOfRemovals(seen, plan))
-                                                .withMoreRemarks(noteV2Keys(seen, plan))))
-                        .review()
-                : whole;
-    }
-
-    private static List<Remark> noteV2Keys(ClusterState seen, Plan plan) {
-        var isNeeded = plan.generation() == Generation.V3
-                && seen.hasV2Keys()
-                && plan.steps().stream()
-                        .anyMatch(step ->
-                                step.effects().host().isPresent() || step.after() instanceof DataCheck.SameData);
-        var words = "Clients have written v2 keys. No snapshot contains those, and I cannot compare hidden ones.";
-        return isNeeded ? List.of(Remark.of(Remark.Kind.V2_KEYS, words)) : List.of();
-    }
-
-    private static Plan noteStrandedWrites(ClusterState seen, Plan plan) {
-        return plan.typedRemarks().has(Remark.Kind.STRANDED_WRITES)
-                ? plan
-                : plan.withMoreRemarks(new KeptCopies(seen)
-                        .stranded().stream()
-                                .map(words -> Remark.of(Remark.Kind.STRANDED_WRITES, words))
-                                .toList());
+                seen, observed -> RunbookPass.applyAll(passes, observed, plan.apply(observed)));
     }
 
     /// Refuses if no voter is healthy, if etcd 2 and 3 are mixed, or if no backup of etcd 2 can be made.
@@ -104,11 +77,12 @@ public final class PlanPipeline {
             List<Member> others,
             Url peerUrl,
             Function<JoinSteps, Planned> plan) {
-        var name = place.memberName();
-        return planJoin(now, refusals, place, others, peerUrl, name, plan);
+        return planJoin(now, refusals, place, others, peerUrl, place.memberName(), plan);
     }
 
-    /// Joins under the given name. etcd starts only if `initial-cluster` names the one URL that was added.
+    /// Joins under the given name. Refuses if etcd's settings cannot be overridden, or if the host has another
+    /// minor version. `initial-cluster` must name only the URL that was added, because etcd does not start
+    /// otherwise.
     public static Planned planJoin(
             PlanContext now,
             RefusalFactory refusals,

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -30,10 +31,11 @@ public final class VersionHazards {
 
     private VersionHazards() {}
 
-    static Planned applyTo(PlanContext now, Planned planned) {
-        if (!(planned instanceof Plan plan)) {
-            return planned;
+    static Planned applyTo(ClusterState seen, Plan plan) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return plan;
         }
+        var now = new PlanContext(plan.ask(), seen, health);
         var panicking = now.health().versions().stream()
                 .filter(VersionEffect.RESTART_PANICS::in)
                 .min(Version::compareTo)

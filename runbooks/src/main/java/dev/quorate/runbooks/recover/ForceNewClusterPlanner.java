@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -11,27 +10,18 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RaftLogReplay;
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.DiskSpace;
-import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Remark;
-import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostGuards;
-import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.guards.VersionHazards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.JoinSteps;
@@ -46,14 +36,24 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
-/// the others rejoin one after the other, as learners first.
+/// The plan in which one survivor starts alone with force-new-cluster, and the others rejoin it:
+///
+/// 1. Stop etcd on all hosts, and keep it stopped. Disable it where a reboot could form a second majority.
+/// 2. Verify that no other host has newer data than the chosen one.
+/// 3. Copy the chosen member's data, so that an abort can put it back.
+/// 4. Commit the end of its write-ahead log, if that may hold acknowledged writes.
+/// 5. Start it alone with force-new-cluster, and remove that setting right afterwards.
+/// 6. Join the other hosts one after the other, as learners first, with their old data moved aside.
+///
+/// `plan` has the refusals, `listSteps` has the steps, and [ForceNewClusterRemarks] words the card.
 record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
     private static final String COMPARE_TITLE = "Verify that no other host has newer data";
 
     Planned plan() {
         if (!chosen.canStartAlone(cluster.seen())) {
-            return new DatabaseRestorePlanner(ask, cluster, refusals, chosen, warnOfDisplacedData()).plan(stopSteps());
+            return new DatabaseRestorePlanner(
+                            ask, cluster, refusals, chosen, new ForceNewClusterRemarks(this).warnOfDisplacedData())
+                    .plan(stopSteps());
         }
         if (findVersion().isEmpty()) {
             return new RecoveryGuards(refusals, cluster)
@@ -66,7 +66,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 : RaftLogReplay.estimateFromSource(chosenHost(), cluster.seen());
         var rejoin = new RejoinPlanner(ask, cluster, chosen.place(), chosen.log(), version(), replay);
         Function<LoneStart, Planned> withJoins =
-                start -> rejoin.plan(refusals, otherHosts(), joinings -> plan(start, rejoin, joinings));
+                start -> rejoin.plan(refusals, otherHosts(), joinings -> toPlan(listSteps(start, rejoin, joinings)));
         var planned = refusal.isPresent()
                 ? refusal.get()
                 : chosen.place()
@@ -76,7 +76,49 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 knownVersion(), ClusterWithoutQuorum.machinesAmong(otherHosts()), refusals, cluster.seen(), planned);
     }
 
-    private List<Launcher> otherHosts() {
+    private List<Step> listSteps(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
+        var steps = new ArrayList<>(stopSteps());
+        chosen.place()
+                .asHost()
+                .filter(_ -> chosen.backup().isEmpty())
+                .ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
+        var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
+        steps.add(lone.copyDataStep());
+        if (isEtcd2()) {
+            var host = chosen.place().asHost().orElseThrow();
+            steps.add(HostSteps.backUpV2Data(
+                    host, cluster.fileSuffix(), chosen.place().stoppedCheck(), Risk.DISASTER));
+        }
+        steps.addAll(volumes().holdLostPods());
+        if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
+            steps.add(lone.commitWalStep());
+        }
+        steps.addAll(lone.startSteps());
+        findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
+        steps.addAll(rejoin.steps(joinings, hostsToDisable()));
+        return steps;
+    }
+
+    private Plan toPlan(List<Step> steps) {
+        var all = new ArrayList<>(otherHosts());
+        all.addFirst(chosen.place());
+        return new Plan(
+                "recover cluster " + ask.cluster() + " from " + chosenHost()
+                        + chosen.backup()
+                                .map(backup -> " " + BotCommand.BACKUP + " " + backup.word())
+                                .orElse(""),
+                ask,
+                chosen.log().cluster(),
+                knownVersion().describe(),
+                cluster.seen().at(),
+                Fingerprint.of(cluster.seen()),
+                cluster.votingSeatsWith(chosen),
+                all.stream().map(Launcher::focus).toList(),
+                new ForceNewClusterRemarks(this).describe(steps),
+                volumes().secure(steps));
+    }
+
+    List<Launcher> otherHosts() {
         return cluster.hostsBesides(chosen);
     }
 
@@ -102,44 +144,6 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .orElseGet(() -> DiskSpace.databaseIn(chosen.place().facts().memberBytes()));
     }
 
-    private Plan plan(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
-        var all = new ArrayList<>(otherHosts());
-        all.addFirst(chosen.place());
-        var steps = new ArrayList<>(stopSteps());
-        chosen.place()
-                .asHost()
-                .filter(_ -> chosen.backup().isEmpty())
-                .ifPresent(host -> steps.addAll(HostSteps.changeOwnerIfWrong(host, Risk.DISASTER)));
-        var lone = new ForceNewClusterSteps(ask, cluster, chosen, start);
-        steps.add(lone.copyDataStep());
-        if (isEtcd2()) {
-            var host = chosen.place().asHost().orElseThrow();
-            steps.add(HostSteps.backUpV2Data(
-                    host, cluster.fileSuffix(), chosen.place().stoppedCheck(), Risk.DISASTER));
-        }
-        steps.addAll(volumes().holdLostPods());
-        if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
-            steps.add(lone.commitWalStep());
-        }
-        steps.addAll(lone.startSteps());
-        findBackupHostToDisable().map(HostSteps::enableUnit).map(Step::forGood).ifPresent(steps::add);
-        steps.addAll(rejoin.steps(joinings, hostsToDisable()));
-        return new Plan(
-                "recover cluster " + ask.cluster() + " from " + chosenHost()
-                        + chosen.backup()
-                                .map(backup -> " " + BotCommand.BACKUP + " " + backup.word())
-                                .orElse(""),
-                ask,
-                chosen.log().cluster(),
-                knownVersion().describe(),
-                cluster.seen().at(),
-                Fingerprint.of(cluster.seen()),
-                cluster.votingSeatsWith(chosen),
-                all.stream().map(Launcher::focus).toList(),
-                remarks(steps),
-                volumes().secure(steps));
-    }
-
     private List<Step> stopSteps() {
         var stops = findSplitRecovery()
                 .map(this::stopSidesSteps)
@@ -148,7 +152,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return Stream.concat(volumes().addHelpers().stream(), stops.stream()).toList();
     }
 
-    private Optional<StaleMajority> findStaleMajority() {
+    Optional<StaleMajority> findStaleMajority() {
         return chosen.backup().isPresent() ? Optional.empty() : StaleMajority.find(ask, cluster);
     }
 
@@ -162,7 +166,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     /// The hosts whose data would keep the start gate shut. People give it up by approving the card.
-    private List<Launcher> displacedHosts() {
+    List<Launcher> displacedHosts() {
         var displaced = chosen.backup()
                 .map(cluster.survey()::listDisplacedBy)
                 .orElseGet(() -> cluster.survey().listDisplacedBy(chosenHost()));
@@ -171,17 +175,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .toList();
     }
 
-    private Remarks warnOfDisplacedData() {
-        return new Remarks(displacedHosts().stream()
-                .map(place -> Remark.of(
-                        Remark.Kind.DATA_RISK,
-                        "This plan gives up the data on " + place.address()
-                                + ", which may have writes that the recovered cluster will lack. It is moved"
-                                + " aside, not deleted."))
-                .toList());
-    }
-
-    private Optional<SplitBrainRecovery> findSplitRecovery() {
+    Optional<SplitBrainRecovery> findSplitRecovery() {
         return SplitBrainRecovery.of(cluster, chosenHost());
     }
 
@@ -208,7 +202,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return volumes().verifySpace(Optional.of(chosenHost()), 0);
     }
 
-    private VolumeSteps volumes() {
+    VolumeSteps volumes() {
         return new VolumeSteps(ask, cluster);
     }
 
@@ -287,7 +281,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged
     /// writes.
-    private boolean mustCommitWal() {
+    boolean mustCommitWal() {
         return !(chosen.supervisor().stopped()
                 && chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent());
     }
@@ -321,178 +315,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         .isEmpty();
     }
 
-    private Remarks remarks(List<Step> steps) {
-        var remarks = new Remarks.Builder();
-
-        remarks.add(chosen.backup().isPresent() ? BackupRecovery.describe(chosen, cluster.seen()) : describeLoss());
-        remarks.addAll(warnOfDisplacedData());
-        new V2Backups(cluster.seen())
-                .findRestoredOn(chosenHost())
-                .filter(_ ->
-                        !cluster.seen().lineage().had().contains(chosen.log().cluster()))
-                .ifPresent(made -> remarks.add(
-                        Remark.Kind.FROM_BACKUP,
-                        "The data on " + chosenHost() + " is a backup from " + Utc.day(made)
-                                + ". The cluster gets its id, " + chosen.log().cluster() + "."));
-        remarks.addAll(findSplitRecovery()
-                .map(SplitBrainRecovery::remarks)
-                .orElseGet(() -> new Remarks(
-                        cluster.survivors().isEmpty()
-                                ? List.of()
-                                : List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
-        if (chosen.isLearner(cluster.seen())) {
-            remarks.add(chosenHost() + " is a learner, and etcd cannot start a learner alone."
-                    + " So I first make it a voter by adding an entry to its write-ahead log.");
-        }
-        if (cluster.hasOutdatedPeerUrls()) {
-            remarks.add("The member list has old peer URLs, so the members cannot find each other."
-                    + " This plan replaces them with the peer URLs from the members' own settings.");
-        }
-        if (chosen.isUnread()) {
-            remarks.add(volumes().describeSource(chosen));
-        } else {
-            remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
-        }
-        if (!(cluster.seen().health() instanceof ClusterHealth.Clear) && !cluster.hasSplitBrain()) {
-            warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
-        }
-        volumes().warnOfEmptyCluster().ifPresent(remarks::add);
-        remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
-        jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
-        panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
-        shortLogWarning().ifPresent(remarks::add);
-        findStaleMajority().map(StaleMajority::warning).ifPresent(remarks::add);
-
-        partitionWarning()
-                .map(words -> "You declared " + Amounts.list(cluster.unreachedAddresses()) + " lost. " + words
-                        + " Never start etcd on a lost host with its old data again.")
-                .ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
-        cluster.hostsWithoutUnit()
-                .forEach(address -> remarks.add(address + " has no etcd unit, so it will not rejoin the cluster."
-                        + " I could not compare its data with the others."));
-        Forecast.of(cluster.votingSeatsWith(chosen), steps)
-                .warning()
-                .ifPresent(warning -> remarks.add(warning + " Add one more member afterwards."));
-        if (isEtcd2()) {
-            remarks.add(
-                    Remark.Kind.DETAIL,
-                    "etcd " + version()
-                            + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as"
-                            + " voters.");
-            remarks.add(
-                    Remark.Kind.DETAIL,
-                    "Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
-        }
-        if (!version().hasLearners() && !otherHosts().isEmpty()) {
-            remarks.add("Writes pause from the moment the second member is added until it has started, because etcd "
-                    + knownVersion().describe()
-                    + " has no learners. I prepare its host first to keep that pause short.");
-        }
-        if (!cluster.seen().lineage().clients().kubernetes()) {
-            remarks.add(Remark.Kind.REMINDER, "Restart every client that has a watch cache, such as kube-apiserver.");
-        }
-        VersionHazards.remarks(knownVersion().release().stream().toList(), steps)
-                .forEach(remarks::add);
-        remarks.addAll(volumes().remarks());
-        remarks.addAll(cluster.remarks());
-        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
-        return remarks.build();
-    }
-
-    /// A lower revision does not mean that the chosen member has all of the other's writes.
-    private List<String> warnOfOtherHistories() {
-        return cluster.survivors().stream()
-                .filter(one -> !one.equals(chosen)
-                        && !one.isEmpty()
-                        && !displacedHosts().contains(one.place()))
-                .filter(one -> one.hasLaterHistory(chosen)
-                        || one.beginsUnlike(chosen, cluster.seen())
-                        || one.isAcrossBreakFrom(chosen)
-                        || one.isUnread()
-                        || (chosen.isUnread()
-                                && cluster.seen()
-                                        .lineage()
-                                        .continuity()
-                                        .openBreak()
-                                        .isPresent())
-                        || Stream.of(one, chosen)
-                                .anyMatch(either -> !either.wasRemoved(cluster.seen())
-                                        && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))
-                .map(one -> one.address() + " may have served clients separately from " + chosenHost()
-                        + ", so it may have writes that " + chosenHost()
-                        + " lacks. That data is neither used nor deleted.")
-                .toList();
-    }
-
-    /// Describes what `lost` does to members that are only unreachable.
-    private Optional<String> partitionWarning() {
-        var lost = cluster.unreachedHosts();
-        var hosts = Amounts.list(cluster.unreachedAddresses());
-        if (lost.isEmpty()) {
-            return Optional.empty();
-        }
-        if (2 * lost.size() > cluster.voterCount()) {
-            return Optional.of("If " + hosts
-                    + " are only cut off by the network, they are the majority and are still serving clients."
-                    + " This plan removes them from the cluster, and discards all writes that they have accepted"
-                    + " since the network failed.");
-        }
-        var effect = lost.size() == 1
-                ? " is only cut off by the network, this plan still removes it from the cluster, and"
-                        + " discards any writes that only that host has."
-                : " are only cut off by the network, this plan still removes them from the cluster, and"
-                        + " discards any writes that only those hosts have.";
-        return Optional.of("If " + hosts + effect);
-    }
-
-    /// Warns that hosts that have left may still be counted. This plan would then discard data that a joint start
-    /// keeps.
-    private Optional<String> jointStartWarning() {
-        var whole =
-                cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
-        return whole > 1
-                        && chosen.backup().isEmpty()
-                        && !cluster.isStatefulSet()
-                        && !cluster.hasSplitBrain()
-                        && cluster.voters().isEmpty()
-                        && !cluster.wouldOutvoteNewestData(cluster.survivors())
-                ? Optional.of(whole + " hosts have intact data, so this plan may lose writes needlessly."
-                        + " If the cluster had at most " + (2 * whole - 1)
-                        + " members, remove former members from `endpoints` in my configuration and ask"
-                        + " again. Then I start these hosts together, and nothing is lost.")
-                : Optional.empty();
-    }
-
-    private Optional<String> panicWarning() {
-        return knownVersion()
-                .release()
-                .filter(installed -> !installed.isForcedDespiteLearners())
-                .map(installed -> "etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
-                        + VersionEffect.LONE_START_PANICS.source() + "): "
-                        + VersionEffect.LONE_START_PANICS.remedy() + " on " + chosenHost()
-                        + " first. If it panics during the run, say `abort`, upgrade etcd there, and ask `diagnose`.");
-    }
-
-    private Optional<Remark> shortLogWarning() {
-        if (chosen.hasLoggedAllItApplied(cluster.seen())) {
-            return Optional.empty();
-        }
-        var bug = VersionEffect.LONE_START_RUINS_LOG;
-        return knownVersion().release().filter(bug::in).map(installed -> VersionHazards.warn(bug, installed));
-    }
-
-    private Remark describeLoss() {
-        var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
-        var kept =
-                "All writes on " + chosenHost() + " are kept" + (mustCommitWal() ? ", even unacknowledged ones." : ".");
-        return Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
-    }
-
-    private boolean isEtcd2() {
+    boolean isEtcd2() {
         return cluster.generation() == Generation.V2;
     }
 
-    private StartingVersion knownVersion() {
+    StartingVersion knownVersion() {
         return cluster.versionOn(chosenHost());
     }
 
@@ -500,7 +327,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return isEtcd2() ? knownVersion().release() : chosen.place().rebuildVersion(cluster.seen());
     }
 
-    private Version version() {
+    Version version() {
         return findVersion().orElseThrow();
     }
 

@@ -37,6 +37,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,16 +76,14 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
 
     private Planned planOnOwnHost(PlanContext later, Member member, Function<JoinSteps, Planned> next) {
         var url = member.peerUrls().getFirst();
-        var refusal = LostHostGuard.findRefusal(now, refusals, member)
-                .or(() -> refusals.checkMemberChange(later.addMemberChange(url), later.health(), url));
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        return MemberGuards.planWithLauncher(now, url.address(), refusals, place -> {
-            var unfit = MemberGuards.of(now, refusals, place).checkReplacement(member);
-            var others = later.health().members();
-            return unfit.isPresent() ? unfit.get() : PlanPipeline.planJoin(later, refusals, place, others, url, next);
-        });
+        Supplier<Launcher> place = () -> Launcher.at(url.address(), now.seen());
+        return LostHostGuard.findRefusal(now, refusals, member)
+                .or(() -> refusals.checkMemberChange(later.addMemberChange(url), later.health(), url))
+                .map(Planned.class::cast)
+                .or(() -> MemberGuards.findObstacle(now, url.address(), refusals))
+                .or(() -> MemberGuards.of(now, refusals, place.get()).checkReplacement(member))
+                .orElseGet(() -> PlanPipeline.planJoin(
+                        later, refusals, place.get(), later.health().members(), url, next));
     }
 
     private Optional<Member> deadMemberOn(Address host) {

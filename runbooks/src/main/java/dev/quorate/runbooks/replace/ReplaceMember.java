@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -9,7 +8,6 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.DataLossGuards;
@@ -17,22 +15,27 @@ import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
-import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Replaces a failed voter on its own host, in the only order that works on every version: fence, remove, set
-/// aside, add, join. Source: `Replace a failed etcd member on CoreOS Container Linux`, and etcd's runtime
-/// reconfiguration (the order that always works: remove first, then add). The member's host stays the same and must
-/// be reachable.
+/// Replaces a failed voter on its own host, which must be reachable. It follows etcd's guide to runtime
+/// reconfiguration, in the only order that works on every version: remove first, then add.
+///
+/// 1. Save a snapshot.
+/// 2. Stop etcd on the host, and keep it stopped.
+/// 3. Remove the member. This is the point of no return.
+/// 4. Move its data aside.
+/// 5. Add a learner, start it with temporary settings, wait until it has caught up, and promote it.
+/// 6. Verify the cluster's health, remove the temporary settings, and compare the data of all members.
+///
+/// `findObstacle` has the refusals in their order, and `listSteps` has the steps.
 public final class ReplaceMember extends BuiltInRunbook {
     public ReplaceMember() {
         super(
@@ -52,10 +55,12 @@ public final class ReplaceMember extends BuiltInRunbook {
         return PodFit.CHANGES_PODS;
     }
 
+    /// Four kinds of member get another plan: one whose host runs a cluster of its own, one that has never started,
+    /// a pod without a voter, and a learner that only lacks its promotion.
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var replacement = StrayMemberPlanner.planIfStray(ask, seen)
-                .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, now -> planFor(now, ask.target("X"))));
+                .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, ReplaceMember::planForTarget));
         // A member that has never started need not be removed, which a learner or a missing quorum would prevent.
         return replacement instanceof Plan
                 ? replacement
@@ -64,82 +69,74 @@ public final class ReplaceMember extends BuiltInRunbook {
                         .orElse(replacement);
     }
 
-    private static Planned planFor(PlanContext now, Target target) {
+    private static Planned planForTarget(PlanContext now) {
+        var target = now.ask().target("X");
         return switch (target.in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) ->
+            case Target.None(var unknown) ->
                 PodRejoinPlanner.planIfNoVoter(now, target.word())
-                        .orElseGet(() -> refuseRemovedMember(now, target).orElse(refusal));
-            case Target.One(var member) ->
-                PodRejoinPlanner.planIfNoVoter(now, member.where()).orElseGet(() -> planFor(now, member));
+                        .or(() -> ReplacementGuards.refuseRemovedMember(now, target))
+                        .orElse(unknown);
+            case Target.One(var failed) ->
+                PodRejoinPlanner.planIfNoVoter(now, failed.where())
+                        .or(() -> LearnerPromotion.planIfLearnerReady(now, failed.address()))
+                        .or(() -> findObstacle(now, failed))
+                        .orElseGet(() -> planReplacement(now, failed));
         };
     }
 
-    /// A user who names a host whose member was removed by hand wants that member back.
-    private static Optional<Refusal> refuseRemovedMember(PlanContext now, Target target) {
-        return now.seen().hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
-                .filter(host -> host.address().value().equals(target.word())
-                        || host.facts().hostName().equalsIgnoreCase(target.word()))
-                .findFirst()
-                .flatMap(host -> {
-                    var refusals = new RefusalFactory("I planned nothing for `" + target + "`.");
-                    return new DataLossGuards(refusals, now)
-                            .refuseIfUniqueData(host.address())
-                            .or(() -> new RootCauseGuards(refusals, now.seen()).refuseRemovedMember(now, host));
-                });
-    }
-
-    private static Planned planFor(PlanContext now, Member failed) {
-        return LearnerPromotion.planIfLearnerReady(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
-    }
-
-    private static Planned planReplacement(PlanContext now, Member failed) {
+    /// Returns the first refusal that applies, or a plan that must run before this one.
+    private static Optional<Planned> findObstacle(PlanContext now, Member failed) {
         var refusals = ReplacementGuards.refusalsFor(failed);
-        var refusal = new DataLossGuards(refusals, now)
-                .refuseIfUniqueData(failed.address())
+        var host = failed.address();
+        return Optional.<Planned>empty()
+                // The member has data that the others lack.
+                .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(host))
+                // It is healthy or a learner, another member is down, or the quorum would not hold.
                 .or(() -> ReplacementGuards.findRefusal(now, failed))
+                // The bot has no SSH login. The refusal has the commands for a person.
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
                         .map(hands -> hands.replaceMember(now, failed)))
-                .or(() -> LostHostGuard.findRefusal(now, refusals, failed));
-        return refusal.isPresent()
-                ? refusal.get()
-                : MemberGuards.planWithLauncher(
-                        now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals));
+                // The host is gone, or has no etcd any more.
+                .or(() -> LostHostGuard.findRefusal(now, refusals, failed))
+                // No known unit runs etcd there, or an unfinished plan has left a mask or settings.
+                .or(() -> MemberGuards.findObstacle(now, host, refusals))
+                // The new member would fail there too, or the data directory belongs to another member.
+                .or(() -> MemberGuards.of(now, refusals, Launcher.at(host, now.seen()))
+                        .checkReplacement(failed));
     }
 
-    private static Planned planOnHost(PlanContext now, Member failed, Launcher place, RefusalFactory refusals) {
-        var refusal = MemberGuards.of(now, refusals, place).checkReplacement(failed);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        var others = now.health().members().stream()
-                .filter(member -> !member.id().equals(failed.id()))
-                .toList();
-        var url = failed.peerUrls().getFirst();
-        return PlanPipeline.planJoin(now, refusals, place, others, url, joining -> plan(now, failed, joining));
+    /// `planJoin` has the last two refusals: etcd's settings cannot be overridden, or the host has another version.
+    private static Planned planReplacement(PlanContext now, Member failed) {
+        var place = Launcher.at(failed.address(), now.seen());
+        return PlanPipeline.planJoin(
+                now,
+                ReplacementGuards.refusalsFor(failed),
+                place,
+                now.health().without(failed.id()).members(),
+                failed.peerUrls().getFirst(),
+                joining -> now.plan(
+                        "replace member " + place.address() + " in " + now.ask().cluster(),
+                        List.of(place.focus()),
+                        ReplacementRemarks.of(now, failed, place),
+                        listSteps(now, failed, joining)));
     }
 
-    private static Plan plan(PlanContext now, Member failed, JoinSteps joining) {
-        var steps = ReplacementGuards.hasDivergentData(now, failed)
-                        || joining.place().abandonsData()
-                ? removeThenStop(now, failed, joining)
-                : stopThenRemove(now, failed, joining);
+    /// `PlanContext.plan` appends the comparison of the data.
+    private static List<Step> listSteps(PlanContext now, Member failed, JoinSteps joining) {
+        var mustRemoveFirst = ReplacementGuards.hasDivergentData(now, failed)
+                || joining.place().abandonsData();
+        var steps = new ArrayList<Step>();
+        steps.add(now.snapshotStep());
+        steps.addAll(mustRemoveFirst ? removeThenStop(now, failed, joining) : stopThenRemove(now, failed, joining));
         steps.addAll(joining.joinAsReplacement());
         steps.add(now.verifyHealth(now.health().voters().size()));
         steps.addAll(joining.cleanUpSteps());
-        return now.plan(
-                "replace member " + joining.place().address() + " in "
-                        + now.ask().cluster(),
-                List.of(joining.place().focus()),
-                ReplacementRemarks.of(now, failed, joining.place()),
-                steps);
+        return steps;
     }
 
     private static List<Step> stopThenRemove(PlanContext now, Member failed, JoinSteps joining) {
         var down = new ClusterCheck.StillDown(failed.id());
         var steps = new ArrayList<Step>();
-        steps.add(now.snapshotStep());
         if (now.isLeader(failed) && now.canMoveLeader()) {
             steps.add(now.moveLeaderFrom(failed));
         }
@@ -157,7 +154,6 @@ public final class ReplaceMember extends BuiltInRunbook {
     /// repeated right before the point of no return. Nor can a member on a lost node be stopped.
     private static List<Step> removeThenStop(PlanContext now, Member leaving, JoinSteps joining) {
         var steps = new ArrayList<Step>();
-        steps.add(now.snapshotStep());
         if (now.isOrMayBecomeLeader(leaving)) {
             steps.add(now.moveLeaderFrom(leaving));
         }

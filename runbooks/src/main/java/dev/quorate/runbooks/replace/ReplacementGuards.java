@@ -9,11 +9,14 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -36,6 +39,20 @@ final class ReplacementGuards {
                 .or(() -> new LearnerPromotion(now, refusalsFor(failed)).refusePendingLearner())
                 .or(() -> refuseIfAnotherDiverges(now, failed))
                 .or(() -> checkQuorumGuard(now, failed));
+    }
+
+    /// Refuses for a host whose member was removed by hand, and says how to bring that member back.
+    static Optional<Refusal> refuseRemovedMember(PlanContext now, Target target) {
+        var refusals = new RefusalFactory("I planned nothing for `" + target + "`.");
+        return now.seen().hosts().stream()
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .filter(host -> host.address().value().equals(target.word())
+                        || host.facts().hostName().equalsIgnoreCase(target.word()))
+                .findFirst()
+                .flatMap(host -> new DataLossGuards(refusals, now)
+                        .refuseIfUniqueData(host.address())
+                        .or(() -> new RootCauseGuards(refusals, now.seen()).refuseRemovedMember(now, host)));
     }
 
     /// Whether the member is replaced because of its data: a majority holds the same data, and it is not part of that

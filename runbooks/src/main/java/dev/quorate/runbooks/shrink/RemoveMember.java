@@ -146,7 +146,7 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Planned planOnHost(PlanContext now, RefusalFactory refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return LeftoverCleanupPlanner.cleanUpOrElse(now, place.address(), () -> {
+        return LeftoverCleanupPlanner.planIfNeeded(now, place.address()).orElseGet(() -> {
             var refusal = guards.checkMemberHost(member, now.health());
             if (refusal.isPresent()) {
                 return refusal.get();

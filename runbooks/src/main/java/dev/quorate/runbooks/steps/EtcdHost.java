@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -18,6 +19,14 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     /// Makes the plan for the host at this address, or refuses if the host cannot be worked on.
     public static Planned planOnHost(
             Address address, ClusterState seen, RefusalFactory refusals, Function<EtcdHost, Planned> plan) {
+        var refusal = refuseIfUnusable(address, seen, refusals);
+        return refusal.isPresent()
+                ? refusal.get()
+                : plan.apply(seen.host(address).flatMap(EtcdHost::of).orElseThrow());
+    }
+
+    /// Refuses unless the host was reached, and a unit runs etcd there.
+    public static Optional<Refusal> refuseIfUnusable(Address address, ClusterState seen, RefusalFactory refusals) {
         // A member that shares its host goes by a label, under which no host is found.
         var unreachedHost = seen.sharedHostsOf(address).stream()
                 .flatMap(shared -> seen.host(shared).stream())
@@ -25,16 +34,17 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
                 .findFirst();
         return switch (seen.host(address).or(() -> unreachedHost).orElse(null)) {
             case null ->
-                SharedHostGuard.refuseIfOnSharedHost(address, seen).orElseGet(() -> refusals.hostUnknown(address));
-            case HostView.Unreached unreached -> refusals.hostUnreached(unreached);
+                SharedHostGuard.refuseIfOnSharedHost(address, seen)
+                        .or(() -> Optional.of(refusals.hostUnknown(address)));
+            case HostView.Unreached unreached -> Optional.of(refusals.hostUnreached(unreached));
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {
-                    case HostView.Foreign(var name) -> refusals.foreignManager(address, name);
+                    case HostView.Foreign(var name) -> Optional.of(refusals.foreignManager(address, name));
                     case HostView.Pod(var pod) ->
-                        refusals.foreignManager(
-                                address, "the StatefulSet " + pod.set().name());
-                    case HostView.Nobody(var why) -> refusals.noUnit(address, why);
-                    case HostView.Unit(var unit) -> plan.apply(new EtcdHost(reached, unit));
+                        Optional.of(refusals.foreignManager(
+                                address, "the StatefulSet " + pod.set().name()));
+                    case HostView.Nobody(var why) -> Optional.of(refusals.noUnit(address, why));
+                    case HostView.Unit _ -> Optional.empty();
                 };
         };
     }

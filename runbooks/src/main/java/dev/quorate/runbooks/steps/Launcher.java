@@ -37,6 +37,14 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
                 : EtcdHost.of(view).map(EtcdHost::launcher);
     }
 
+    /// For a pod, or for a host that is known to have a unit.
+    static Launcher at(Address address, ClusterState seen) {
+        return ObservedPod.at(address, seen)
+                .<Launcher>map(PodLauncher::new)
+                .or(() -> seen.host(address).flatMap(EtcdHost::of).map(EtcdHost::launcher))
+                .orElseThrow();
+    }
+
     HostView.Reached host();
 
     HostFocus focus();

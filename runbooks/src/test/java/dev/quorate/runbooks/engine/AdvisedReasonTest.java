@@ -9,12 +9,13 @@ import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.planning.AdvisedReason;
 import dev.quorate.core.planning.PlanFactory;
-import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.TestBot;
@@ -132,7 +133,7 @@ final class AdvisedReasonTest {
         var cluster = bot.watched().reader();
         var request = new ParsedCommand.PlanRequest(
                 plan.ask().runbook(), Optional.empty(), plan.ask().slots(), Optional.empty(), false);
-        var seen = new RequestPlanner(planning, cluster, bot.journal.toStore().disk(), bot.clock).observe(request);
+        var seen = new Observer(bot.clock).observe(cluster, new Purpose.PlanStart(planning.findRunbook(request)));
         return new AdvisedReason(planning, request, plan)
                 .findIn(seen, planning.plannerWithoutReads(cluster.inventory()))
                 .isPresent();

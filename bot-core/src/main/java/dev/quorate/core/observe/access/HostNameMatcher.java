@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public record HostNameMatcher(
         return Stream.of(host, currentName(host))
                 .filter(name -> plannedNames().anyMatch(name::equals))
                 .findFirst()
-                .or(() -> hostFacts(host).flatMap(facts -> findUnique(findPlannedHosts("boot", facts.bootId()))))
+                .or(() -> hostFacts(host).flatMap(facts -> findUnique(findPlannedHosts(facts.bootId()))))
                 .stream();
     }
 
@@ -179,18 +180,14 @@ public record HostNameMatcher(
     }
 
     private Stream<Address> plannedNames() {
-        return plannedFacts("machine").map(Map.Entry::getKey);
+        return planned.stream().flatMap(fingerprint -> fingerprint.hosts().stream());
     }
 
-    private Stream<Address> findPlannedHosts(String kind, String value) {
-        return plannedFacts(kind).filter(fact -> fact.getValue().equals(value)).map(Map.Entry::getKey);
-    }
-
-    private Stream<Map.Entry<Address, String>> plannedFacts(String kind) {
+    private Stream<Address> findPlannedHosts(String bootId) {
         return planned.stream()
-                .flatMap(fingerprint -> fingerprint.facts().entrySet().stream())
-                .filter(fact -> fact.getKey().startsWith(kind + "/"))
-                .map(fact -> Map.entry(new Address(fact.getKey().substring(kind.length() + 1)), fact.getValue()));
+                .flatMap(fingerprint -> new FingerprintReader(fingerprint).bootIds().entrySet().stream())
+                .filter(boot -> boot.getValue().equals(bootId))
+                .map(Map.Entry::getKey);
     }
 
     /// Also the stale lists of members without a quorum.

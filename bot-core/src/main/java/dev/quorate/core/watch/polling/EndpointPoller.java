@@ -118,10 +118,7 @@ public final class EndpointPoller {
         PollResult result;
         if (sample.isPresent()) {
             result = evaluateAnew(polled, runs, signature, vitals, true);
-            var mayPass = result.findings().stream()
-                    .anyMatch(finding -> finding.matters()
-                            && (finding.layer() == Layer.LOAD || ServingMemberDetector.isBrokenLink(finding)));
-            sampleDue = now.plus(mayPass ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval());
+            sampleDue = now.plus(findSampleInterval(result));
         } else if (changed
                 || lastPoll.isEmpty()
                 || hasLostData()
@@ -137,6 +134,14 @@ public final class EndpointPoller {
         }
         lastPoll = Optional.of(result);
         return result;
+    }
+
+    /// Samples sooner after a finding about load or a broken link, because those may pass by themselves.
+    private Duration findSampleInterval(PollResult result) {
+        var mayPass = result.findings().stream()
+                .anyMatch(finding -> finding.matters()
+                        && (finding.layer() == Layer.LOAD || ServingMemberDetector.isBrokenLink(finding)));
+        return mayPass ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval();
     }
 
     /// Lets a poll that waits for its turn go first. Any thread may call it.
