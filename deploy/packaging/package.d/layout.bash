@@ -41,6 +41,8 @@ lay_manuals() {
 lay_pages() { # FOLDER
   mkdir -p "$1/deploy"
   cp -r "$root"/{*.md,LICENSE,docs} "$1/"
+  # A package has no source, so the tour keeps only the names of the methods.
+  sed -i '/^\[[A-Za-z.]*\]: \.\.\//d' "$1/docs/development/tour.md"
   cp "$root"/deploy/{quorate.service,slack-manifest.yaml} "$1/deploy/"
   # Earlier packages had these two at the top.
   cp "$1"/deploy/* "$1/"

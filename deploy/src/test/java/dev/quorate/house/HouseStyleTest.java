@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import java.io.IOException;
@@ -32,6 +33,11 @@ final class HouseStyleTest {
     private static final Pattern SPELLED_COMMAND = Pattern.compile(
             "`((replace|add|promote|remove|move|restart|start) member|(recover|restore) cluster from|mount disk on|fix"
                     + " owner on|fix peer url of) \"");
+
+    private static final int MAX_BRANCHES = 19;
+
+    /// Only a file with enough of these is parsed, because parsing all takes a minute.
+    private static final Pattern BRANCH_WORD = Pattern.compile("\\b(if|for|while|catch) \\(|&&|\\|\\||\\s\\?\\s");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of("util", "utils", "common", "helper", "helpers", "manager", "impl", "base");
@@ -110,6 +116,47 @@ final class HouseStyleTest {
                                 && !file.toString().contains("/rehearsal/"))
                         .filter(file -> Tree.text(file).contains("instanceof Action.")))
                 .isEmpty();
+    }
+
+    @Test
+    void no_method_has_more_than_19_branches() {
+        assertThat(Tree.sources().stream()
+                        .filter(file ->
+                                BRANCH_WORD.matcher(Tree.text(file)).results().count() >= MAX_BRANCHES)
+                        .flatMap(file -> SourceMethod.listIn(Tree.text(file)).stream()
+                                .filter(method -> method.branches() > MAX_BRANCHES)
+                                .map(method -> file.getFileName() + ": " + method)))
+                .isEmpty();
+    }
+
+    @Test
+    void each_kind_of_branch_counts_once_and_a_case_does_not() {
+        var methods = SourceMethod.listIn("""
+            class A {
+                void flat() { switch (x) { case 1 -> {} default -> {} } }
+                void all() {
+                    if (a && b || c) { run(() -> d ? 1 : 2); } else { for (;;) {} }
+                    for (var x : xs) { while (e) { do { try {} catch (E _) {} } while (f); } }
+                }
+            }
+            """);
+
+        assertThat(methods).containsExactly(new SourceMethod("flat", 2, 1), new SourceMethod("all", 3, 10));
+    }
+
+    /// A fingerprint's keys and values are stored text, so a typo in a comparison would pass as "unchanged". Only
+    /// the digest and the wording of a difference may read them as they are.
+    @Test
+    void decisions_read_a_fingerprint_only_through_its_typed_reader() {
+        assertThat(CompiledClasses.everyone().stream()
+                        .filter(type -> !type.getName().startsWith(Fingerprint.class.getName()))
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getTargetOwner().isEquivalentTo(Fingerprint.Difference.class)
+                                || (access.getTargetOwner().isEquivalentTo(Fingerprint.class)
+                                        && access.getName().equals("facts")))
+                        .map(access -> access.getOriginOwner().getSimpleName())
+                        .distinct())
+                .containsExactlyInAnyOrder("FingerprintReader", "FactChange", "CanonicalPlanText", "DriftText");
     }
 
     /// The raw text differs by release and format.

@@ -72,7 +72,7 @@ final class LoneUnderscore {
         return starts.descendingSet();
     }
 
-    private static Iterable<? extends CompilationUnitTree> parsed(JavacTask parser) {
+    static Iterable<? extends CompilationUnitTree> parsed(JavacTask parser) {
         try {
             return parser.parse();
         } catch (IOException lost) {
@@ -81,7 +81,7 @@ final class LoneUnderscore {
     }
 
     /// Ignores syntax errors, because the formatter runs next and reports them.
-    private static JavacTask parserOf(String source) {
+    static JavacTask parserOf(String source) {
         JavaFileObject file =
                 new SimpleJavaFileObject(URI.create("memory:///Source.java"), JavaFileObject.Kind.SOURCE) {
                     @Override

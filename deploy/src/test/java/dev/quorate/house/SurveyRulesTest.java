@@ -56,6 +56,7 @@ final class SurveyRulesTest {
             "MajorityRestartPlanner",
             "ClusterWithoutQuorum",
             "ForceNewClusterPlanner",
+            "ForceNewClusterRemarks",
             "RecoverCluster");
 
     private static final Set<String> ASK_THE_SURVEY = Set.of(

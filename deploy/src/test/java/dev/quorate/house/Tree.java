@@ -58,6 +58,12 @@ final class Tree {
                 .toList();
     }
 
+    static List<Path> mainSources() {
+        return modules().stream()
+                .flatMap(module -> javaFiles(module.resolve("src/main")).stream())
+                .toList();
+    }
+
     static List<Path> javaFiles(Path at) {
         if (!Files.exists(at)) {
             return List.of();

@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.pod.PodAddress;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

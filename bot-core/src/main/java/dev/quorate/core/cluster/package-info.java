@@ -1,5 +1,12 @@
-/// The model of an etcd cluster and what is derived from it: members, quorum arithmetic, guards, the fingerprint of a
-/// state. Knows nothing of plans, people or chats; does no I/O and reads no clock.
+/// What an observation consists of, and what follows from it without I/O or a clock:
+///
+/// - etcd and its hosts or pods: `ClusterState`, `ClusterHealth`, `HostView`, `HostExam`, `PodFacts`, `LogLine`
+/// - what the bot remembers: `Lineage`, `Past`, `SnapshotCatalog`, `ChangeLogState`, and its own `OpenRun`
+/// - the rules for the quorum and the data: `Guard`, `Arithmetic`, `Copies`, `StartSafety`, `Fingerprint`
+/// - the commands and the advice that refusals carry: `BotCommand`, `Remedy`, `StopAdvice`, `PodWork`
+/// - formats for messages: `Amounts`, `Utc`, `Picture`
+///
+/// It is released API, so nothing can leave it, and it takes no new public top-level type.
 @NullMarked
 package dev.quorate.core.cluster;
 

@@ -323,6 +323,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         handleStoredMessages();
     }
 
+    /// Masks passwords, limits the rate, and stores the message. It is answered once, on another thread.
     @Override
     public void handle(IncomingMessage typed) {
         var incoming = typed.withText(PasswordMasker.mask(typed.text()));

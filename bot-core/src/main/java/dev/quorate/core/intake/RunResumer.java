@@ -39,15 +39,15 @@ public record RunResumer(
                 .toList();
         handleStops.run();
         resumable.forEach(Runnable::run);
-        // A plan with all its approvals waits for nobody: the crash came between its last vote and its start.
+        // Start any plan that has all its approvals, because the crash may have come right after its last vote.
         votes.applyRecordedVotes();
         if (continuity == RecordContinuity.UNKNOWN) {
             votes.dropApprovals("I was restarted");
         }
     }
 
-    /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open
-    /// for a person, because `abort` would undo steps of a repair that has long been finished.
+    /// Closes a run that was read from an older copy of the store, which lacks later votes and steps. It must not
+    /// stay open, because `abort` would undo steps of a repair that may have long been finished.
     private void closeAsOutdated(RunProgress found) {
         var consequence = found.hasChangedAnything()
                 ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to check"

@@ -71,7 +71,8 @@ public record VoteHandler(
         approve(incoming, said, facts, proof);
     }
 
-    /// A vote that cannot count must cost no call, and must not make the bot restore a card that its sender has forged.
+    /// Whether the vote would count once the chat confirms that the plan is shown. Only then is the chat asked, so
+    /// that an invalid vote costs no call, and cannot make the bot restore a forged card.
     private boolean lacksOnlyProof(
             IncomingMessage incoming, ParsedCommand.Approve said, RunProgress run, ConsentFacts facts) {
         var person = people.findByAccount(incoming.account());
@@ -295,7 +296,8 @@ public record VoteHandler(
         return over.isPresent();
     }
 
-    /// A double click, which may come after the end of a quick run. It changes nothing and is no event.
+    /// Answers a second approval from one account, such as a double click, and records nothing. The run may be
+    /// over.
     private boolean answerIfRepeatVote(IncomingMessage incoming, String digest) {
         if (notifier.isLive(incoming.place())) {
             return false;
@@ -375,7 +377,7 @@ public record VoteHandler(
             var plan = progress.digest().brief();
             var notice = new Notice.VoteCast(
                     progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER, RefusalCode.UNSPECIFIED);
-            // A script needs this line in its own thread. People in the run's room have read the vote already.
+            // Hide this line from people in the run's room, who have read the vote. A script still gets it.
             var isKnown = progress.places().stream()
                     .anyMatch(shown -> shown.room().equals(incoming.place().room()));
             notifier.tell(incoming.place(), isKnown ? new Notice.Abridged(notice, "") : notice);
@@ -404,7 +406,7 @@ public record VoteHandler(
         }
     }
 
-    /// A vote that everybody has read in a chat must not stand there unanswered.
+    /// Answer a typed vote in the room, because everybody has read it. Answer a click only to the voter.
     private static Notice.Audience audienceOf(IncomingMessage incoming) {
         return incoming.delivery().isPresent() && !incoming.isInteraction()
                 ? Notice.Audience.ROOM

@@ -147,8 +147,8 @@ public final class RevisionTracker {
         return addPast(seen, memory, false);
     }
 
-    /// A check needs a quorum that no open run has started on trial. A cluster whose id is not accepted gets no first
-    /// mark.
+    /// A check needs a quorum that no open run has started on trial. Do not start tracking a cluster whose id we do
+    /// not accept.
     private static boolean canCheck(ClusterState seen, Memory memory) {
         return seen.health() instanceof ClusterHealth.Clear health
                 && memory.rebuilding().stream().noneMatch(run -> run.mayBeOnTrial(health))

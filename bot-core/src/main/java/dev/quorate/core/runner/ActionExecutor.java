@@ -71,8 +71,8 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
         return new Sent(new ActionResult(new CallOutcome.Done(notes), view));
     }
 
-    /// No playbook may make the start that the gate has refused. The host is observed first, because a lock would end
-    /// a pod that somebody has started meanwhile.
+    /// Locks a start that the gate has refused, so that no playbook makes it. The host is observed first, because a
+    /// lock would end a pod that somebody has started meanwhile.
     private void lockIfStopped(Address host, ClusterState seen, Duration deadline) {
         var focus = permit.plan().focus().stream()
                 .filter(known -> known.address().equals(host))
@@ -85,8 +85,8 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
         }
     }
 
-    /// A masked unit shows neither its settings nor its version, and the gate needs both. Lifting a mask starts
-    /// nothing.
+    /// Unmasks a unit before the gate is asked about its start, because a masked unit shows neither its settings
+    /// nor its version. Lifting a mask starts nothing.
     private List<Action> withUnmaskFirst(List<Action> actions, ClusterState seen) {
         Predicate<Address> isLoaded =
                 host -> seen.unit(host).stream().anyMatch(unit -> !unit.masked() && !unit.needsReload());

@@ -150,8 +150,8 @@ final class PlanRunner {
         };
     }
 
-    /// Repeats a failed check that is the plan's reason. No retry brings a reason back, and the members that were
-    /// stopped for it should not wait for a person.
+    /// Whether the failed check is the plan's reason, and still fails for good. The bot then aborts the run itself,
+    /// so that the stopped members do not wait for a person.
     private boolean isPlanReasonGone(RunProgress progress, Mark mark) throws InterruptedException {
         var step = permit.plan().step(mark.step());
         var reason = (step.changes() ? step.before() : step.after()).reason();
@@ -162,7 +162,7 @@ final class PlanRunner {
                 && hopeless;
     }
 
-    /// A plan whose reason has gone has not failed, provided that all of it was undone.
+    /// A run that the bot has aborted and wholly undone ends as void, and not as failed.
     private boolean isFullySelfAborted(RunProgress progress) {
         return progress.mark().step() < 1
                 && progress.left().isEmpty()

@@ -170,7 +170,7 @@ final class StepDecider {
                 : onObjection(progress, seen, unmet.why());
     }
 
-    /// The run has moved on, so the next unmet precondition gets its whole time.
+    /// Resets the wait for a precondition, so that the next one gets its whole time.
     void endPreconditionWait() {
         preconditionTimer = Optional.empty();
     }
@@ -225,7 +225,7 @@ final class StepDecider {
             return new Report(new RunEvent.Acted(attempt.mark(), List.of(why)));
         }
         var failure = StepFailure.of(HaltCode.ACTION_REFUSED);
-        // A member that is away after a failed defragmentation may have crashed because of it.
+        // Do not wait and try a defragmentation again, because it may have crashed the member.
         if (attempt.blocksMember()) {
             return new Fail(failure, why, false);
         }
@@ -233,7 +233,8 @@ final class StepDecider {
                 .orElseGet(() -> new Fail(failure, why, false));
     }
 
-    /// An undo ends without its start, so that the run can end and another plan can help. The last message says so.
+    /// Decides about a start that the gate has refused. An undo skips it, so that the run can end and another plan
+    /// can help. Any other step fails, unless a host that is away can still bring the missing fact.
     StepDecision afterBlockedStart(StepAttempt attempt, ActionExecutor.Blocked blocked, ClusterState seen)
             throws InterruptedException {
         var mark = attempt.mark();

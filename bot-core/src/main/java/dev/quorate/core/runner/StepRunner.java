@@ -159,7 +159,7 @@ public final class StepRunner implements AutoCloseable {
         if (decision instanceof StepDecision.Fail || decision instanceof StepDecision.Drift) {
             journal.finishStep(mark);
         }
-        // An emptied member may answer under other ids. People then need to hear of the data, and not of those.
+        // Report missing data instead of the failed check, which may name only the new ids of an emptied member.
         if (decision instanceof StepDecision.Fail failed
                 && history.checkAfter(run.progress(), attempt, seen).orElse(null)
                         instanceof Verdict.Not(var why, _)) {
@@ -295,7 +295,8 @@ public final class StepRunner implements AutoCloseable {
                 mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already(), checks));
     }
 
-    /// A renewal also asks the members from their own hosts, where the bot's certificate plays no part.
+    /// Counts the members that answer on their own hosts. A renewal asks there, because etcd may refuse the bot's
+    /// certificate.
     private Quorum quorumOnHosts(ClusterState seen) {
         var voters = plan.start().quorum().voters();
         var healthy = seen.exam().certificates().healthyHosts().size();
@@ -338,7 +339,8 @@ public final class StepRunner implements AutoCloseable {
         return seen;
     }
 
-    /// An absent host is no drift for the second half of a restart, but that half cannot be done without it.
+    /// Whether the step would start a restarted member on a host that is away. That is no drift, but the step must
+    /// wait.
     private boolean isRestartHostAway(Mark mark, ClusterState seen) {
         return !mark.isUndo()
                 && plan.bringsBack(mark.step())

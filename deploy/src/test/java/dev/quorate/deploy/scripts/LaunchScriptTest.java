@@ -167,6 +167,6 @@ final class LaunchScriptTest {
         Files.delete(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"));
         assertThat(run(Map.of("JAVA_HOME", java.toString()), "version"))
                 .isEqualTo(new ScriptResult(
-                        2, "quorate: not built yet; run deploy/test or mvn -DskipTests package first\n"));
+                        2, "quorate: not built yet; run deploy/demo or mvn -DskipTests package first\n"));
     }
 }

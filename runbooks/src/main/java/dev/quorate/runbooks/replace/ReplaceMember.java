@@ -44,7 +44,7 @@ public final class ReplaceMember extends BuiltInRunbook {
                 "remove a failed member, and bring it back empty on its host");
     }
 
-    /// A healthy member may still hold other data than the others.
+    /// Reads the members' hashes, because a healthy member is replaced if its data differs from the majority's.
     @Override
     public Set<Detail> details() {
         return Set.of(Detail.HASHES);
@@ -61,7 +61,7 @@ public final class ReplaceMember extends BuiltInRunbook {
     public Planned plan(Ask ask, ClusterState seen) {
         var replacement = StrayMemberPlanner.planIfStray(ask, seen)
                 .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, ReplaceMember::planForTarget));
-        // A member that has never started need not be removed, which a learner or a missing quorum would prevent.
+        // After a refusal, try to join a member that has never started. That needs no removal, and no quorum.
         return replacement instanceof Plan
                 ? replacement
                 : UnstartedMemberPlanner.planIfUnstarted(ask, seen, ask.target("X"))
@@ -150,8 +150,8 @@ public final class ReplaceMember extends BuiltInRunbook {
         return steps;
     }
 
-    /// Removes the member before stopping it. Only a running member's data can be compared, and the comparison is
-    /// repeated right before the point of no return. Nor can a member on a lost node be stopped.
+    /// Removes the member before stopping it, in two cases. Differing data is compared again right before the
+    /// removal, which needs a running member. And a member on a lost node cannot be stopped.
     private static List<Step> removeThenStop(PlanContext now, Member leaving, JoinSteps joining) {
         var steps = new ArrayList<Step>();
         if (now.isOrMayBecomeLeader(leaving)) {

@@ -109,7 +109,8 @@ final class ReplacementGuards {
                 : Optional.empty();
     }
 
-    /// If the others still follow the member, it is alive, and the fault is between it and the bot.
+    /// Refuses while the others follow the member as their leader, because the fault is then between it and the
+    /// bot.
     private static Optional<Refusal> refuseIfStillLeader(ClusterState seen, ClusterHealth.Clear health, Member failed) {
         return failed.id().equals(health.leader())
                         && seen.answeringAs(failed.id()).isEmpty()

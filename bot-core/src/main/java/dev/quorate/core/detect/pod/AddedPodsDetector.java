@@ -2,7 +2,6 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.finding.Code;

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.PodAddress;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;

@@ -1,5 +1,11 @@
-package dev.quorate.core.cluster;
+package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.Url;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -7,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The one answer to "at which URL do the other pods reach this one?". The member list comes first, and then
-/// `--initial-cluster`. The advertised URL is last, because etcd accepts any name there that the pod itself resolves.
+/// `--initial-cluster`. The advertised URL is last, because etcd accepts any name there that the pod itself
+/// resolves.
 ///
 /// - `service`: the headless Service of the StatefulSet
 /// - `members`: the last known member list, which may be empty
@@ -29,8 +36,8 @@ public record PodAddress(String pod, String service, PodTemplate template, List<
                 .filter(this::isResolvable);
     }
 
-    /// Kubernetes gives a pod a name only below its headless Service. Any other form, such as the bare name, needs a
-    /// Service for each pod. That is believed only if several members have found each other under such names.
+    /// Kubernetes gives a pod a name only below its headless Service. Any other form, such as the bare name, needs
+    /// a Service for each pod. That is believed only if several members have found each other under such names.
     public boolean isResolvable(Url url) {
         if (!isOwn(url) || (url.host() + ".").startsWith(pod + "." + service + ".")) {
             return true;
