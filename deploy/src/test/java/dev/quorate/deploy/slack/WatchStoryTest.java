@@ -45,7 +45,7 @@ final class WatchStoryTest {
 
     private final SettableClock clock = new SettableClock(Instant.now());
     private final RehearsalCluster cluster = new RehearsalCluster(NAME, 3, clock) {
-        /// Lets each action on a host take a second, so that the repair has a duration.
+        // Lets each action on a host take a second, so that the repair has a duration.
         @Override
         public synchronized CallOutcome execute(Action.OnHost action, Duration deadline) {
             clock.advance(Duration.ofSeconds(1));
