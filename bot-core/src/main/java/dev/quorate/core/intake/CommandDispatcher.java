@@ -60,6 +60,7 @@ public record CommandDispatcher(
         return CommandGuide.parse(guide.grammar(), incoming);
     }
 
+    /// Parses the message, checks that its room and its sender may use the command, and passes it to its handler.
     /// Throws a StoreException if the audit record fails. It is then unknown how much was done.
     public void answer(IncomingMessage incoming) throws InterruptedException {
         try {

@@ -45,10 +45,8 @@ public record PlanRequestHandler(
         RunRecorder recorder,
         Notifier notifier,
         EndpointChooser endpointChooser,
-
         People people,
         ApprovalPolicy policy,
-
         ClusterQuestionHandler questions,
         Clock clock) {
 

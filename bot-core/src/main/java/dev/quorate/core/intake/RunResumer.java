@@ -27,7 +27,8 @@ public record RunResumer(
     private static final String AFTER_RESTART_TEXT = "Quorate was restarted or reloaded. ";
     private static final String WRITE_FAILED_TEXT = "I could not write to the audit record. ";
 
-    /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
+    /// Continues each open run that its recorded votes still permit. First, `handleStops` handles any `stop` that
+    /// was sent while no bot was running.
     public void resumeAll(RecordContinuity continuity, Runnable handleStops) {
         if (continuity == RecordContinuity.WENT_BACK) {
             recorder.loadOpenRuns().forEach(this::closeAsOutdated);

@@ -48,7 +48,8 @@ public record VoteHandler(
         PlanExpiry expiry,
         Clock clock) {
 
-    /// Looks up people and clusters first, outside the lock, so that a slow chat or host blocks nobody.
+    /// Counts the vote if it is valid, and starts the run if it was the last one needed. People and clusters are
+    /// looked up first, outside the lock, so that a slow chat or host blocks nobody.
     void approve(IncomingMessage incoming, ParsedCommand.Approve said) throws InterruptedException {
         var run = findWaitingPlan(incoming, said.plan());
         if (run.isPresent()) {

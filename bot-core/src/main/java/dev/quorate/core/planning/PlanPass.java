@@ -7,6 +7,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.runner.PlanWalk;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What happens to a plan between its runbook and its card, from top to bottom. The first refusal ends the list.
 ///
@@ -14,8 +16,7 @@ import java.util.Set;
 /// with the runbook's plan, which [StatefulSetGuard] asks for or refuses, and which has been through the list in
 /// `runbooks.guards.RunbookPass`.
 ///
-/// A rule that needs the bot's disk, its record, its people or a call to a host belongs here. So does one that must
-/// hold for other people's runbooks too.
+/// A new rule for all runbooks belongs here. Add it to `ADVICE` and `CHECK` too if they must obey it.
 enum PlanPass {
     /// Can refuse. Keeps a plan off a host with several members. It comes first, because no later check can tell
     /// their units apart.
@@ -25,12 +26,12 @@ enum PlanPass {
     /// so it comes before the passes that do.
     WALK,
 
-    /// Can change steps, and can refuse. Tries the restore tools on the hosts, and plans again without those that
-    /// fail. That discards the plan so far, so nothing may have been added to it yet.
+    /// Can change steps, and can refuse. Tries the restore tools on the hosts, and runs the list up to here again
+    /// without those that fail. That discards the plan so far, so nothing may have been added to it yet.
     RESTORE_TOOLS,
 
-    /// Can refuse. Allows no work under a cluster id that is not accepted while a host has data that the cluster
-    /// lacks. It is the last check of the steps themselves.
+    /// Can refuse. Under a cluster id that is not accepted, it allows only a stop, an accepted loss, or a plan that
+    /// ends with another id. It needs the steps to tell those apart, and comes before any work for the card.
     FOREIGN_CLUSTER_ID,
 
     /// Adds remarks. Says what Patroni and Kubernetes will notice. This and the next two change no step, so their
@@ -47,8 +48,8 @@ enum PlanPass {
     /// choose those steps. `check` makes the same calls for all of its plans at once.
     PREFLIGHT,
 
-    /// Can drop a step, and can refuse. The bot's disk must have room for the first snapshot. It follows the
-    /// preflight check, so that a fault of the cluster is reported before one of the bot.
+    /// Can refuse, or drop the snapshot with a remark. The bot's disk must have room for the first snapshot. It
+    /// follows the preflight check, so that a fault of the cluster is reported before one of the bot.
     SNAPSHOT_SPACE,
 
     /// Adds remarks, and shortens titles. Puts in the names of members and pods, once the steps are final.
@@ -78,7 +79,7 @@ enum PlanPass {
     static final Set<PlanPass> PREVIEW =
             Set.copyOf(EnumSet.complementOf(EnumSet.of(SNAPSHOT_SPACE, APPROVERS, REASON)));
 
-    /// An advice has no card, and must cost no call.
+    /// An advice has no card, and its passes make no call.
     static final Set<PlanPass> ADVICE = Set.of(SHARED_HOST, WALK, FOREIGN_CLUSTER_ID);
 
     /// `check` plans for simulated failures. It has compared the cluster's id before, and shows no card.
@@ -102,7 +103,8 @@ enum PlanPass {
             case WALK -> PlanWalk.refuseIfItWouldHalt(plan, seen);
             case RESTORE_TOOLS -> {
                 var narrowed = new RestoreToolSelector(job.access().cluster().hosts()).dropFailingTools(plan, seen);
-                yield narrowed.equals(seen) ? plan : plan(EnumSet.range(SHARED_HOST, WALK), job.with(narrowed));
+                var above = Stream.of(values()).takeWhile(pass -> pass != this).collect(Collectors.toSet());
+                yield narrowed.equals(seen) ? plan : plan(above, job.with(narrowed));
             }
             case FOREIGN_CLUSTER_ID -> ClusterIdGuard.refuseIfForeign(plan, job.withoutDetails());
             case CLIENTS -> new PlanClientAnnotator(plan, seen).annotate();
@@ -114,7 +116,7 @@ enum PlanPass {
             case SNAPSHOT_SPACE -> new SnapshotSpaceGuard(job.access().disk()).requireSpace(plan, job.withoutDetails());
             case NAMES -> job.request().addNames(plan);
             case KEY_COUNTS -> job.request().addKeyCounts(plan, seen);
-            case SNAPSHOT_ORIGIN -> job.request().snapshot().addOrigin(plan);
+            case SNAPSHOT_ORIGIN -> job.request().snapshot().supplied().addTo(plan);
             case APPROVERS -> job.request().requester().requireApprovers(plan);
             case REASON -> job.request().addMissingReason(plan, seen);
             case DENIALS -> job.request().addDenials(plan);

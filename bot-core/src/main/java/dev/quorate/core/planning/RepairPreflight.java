@@ -151,7 +151,6 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
     private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all, ClusterState seen)
             throws InterruptedException {
         var hasRights = ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged);
-
         var planned = new ArrayList<Planned>();
         for (var one : all) {
             planned.add(planRepair(cluster, one));

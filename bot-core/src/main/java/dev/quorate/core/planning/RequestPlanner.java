@@ -58,14 +58,18 @@ public record RequestPlanner(
     }
 
     public Result plan(Requester requester) throws InterruptedException {
+        // Get the snapshot before the observation, which must be fresh when the plan is posted.
+        return switch (RequestedSnapshot.obtain(snapshots.get(), requester)) {
+            case SnapshotProvider.Failed(var refusal) -> new Declined(refusal);
+            case SnapshotProvider.Ready ready ->
+                observeAndPlan(requester, new RequestedSnapshot(requester.command(), ready));
+        };
+    }
+
+    private Result observeAndPlan(Requester requester, RequestedSnapshot snapshot) throws InterruptedException {
         var command = requester.command();
         var cluster = requester.cluster();
         var runbook = planning.findRunbook(command);
-        // Get the snapshot before the observation, which must be fresh when the plan is posted.
-        var snapshot = RequestedSnapshot.obtain(snapshots.get(), requester);
-        if (snapshot.supplied() instanceof SnapshotProvider.Failed(var refusal)) {
-            return new Declined(refusal);
-        }
         var observed = new Observer(clock).observe(cluster, new Purpose.PlanStart(runbook));
         var request = new ObservedRequest(this, requester, snapshot, observed);
         var busy = command.preview() ? Optional.<Refusal>empty() : requester.refuseIfBusy(observed);
@@ -112,7 +116,7 @@ public record RequestPlanner(
         return request.snapshot()
                 .askAboutLatest(seen)
                 .<Result>map(Declined::new)
-                .orElseGet(() -> new Refused((Refusal) request.snapshot().addOrigin(refusal), seen));
+                .orElseGet(() -> new Refused(request.snapshot().supplied().addTo(refusal), seen));
     }
 
     /// Returns the plan as a script for a person. Empty for pods, and if no script can do the plan.

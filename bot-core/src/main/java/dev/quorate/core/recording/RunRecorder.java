@@ -106,6 +106,7 @@ public final class RunRecorder {
         onProposed.accept(RunProgress.of(List.of(proposal, end)));
     }
 
+    /// Writes the event and its notices in one transaction.
     public synchronized RunProgress append(RunId run, RunEvent event) {
         return append(run, event, Optional.empty());
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
@@ -319,7 +320,7 @@ public final class StateDrift {
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
                 .filter(seat -> gone.contains(seat.id()))
-                .map(seat -> seat.address())
+                .map(Arithmetic.Seat::address)
                 .collect(Collectors.toSet());
     }
 

@@ -13,7 +13,6 @@ import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
@@ -89,10 +88,7 @@ public interface SnapshotProvider {
             Function<Instant, Optional<ChangeLogState.Position>> revisionAt,
             Consumer<String> progress) {}
 
-    sealed interface Result {
-        /// Adds what the approver must know.
-        Planned applyTo(Planned planned);
-    }
+    sealed interface Result {}
 
     /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card. `fileName` is the
     /// snapshot that the change log has made of the word.
@@ -102,21 +98,16 @@ public interface SnapshotProvider {
             this(remarks, Optional.empty());
         }
 
-        @Override
-        public Planned applyTo(Planned planned) {
-            return switch (planned) {
-                case Plan plan -> plan.remarking(remarks);
-                // Without a login, a refusal carries the steps that somebody then types.
-                case Refusal(var code, var what, var why, var remedy) ->
-                    new Refusal(code, what, remarks.stream().reduce(why, (text, one) -> text + " " + one), remedy);
-            };
+        public Plan addTo(Plan plan) {
+            return plan.remarking(remarks);
+        }
+
+        /// A refusal gets the remarks too, because without a login it carries the steps that somebody then types.
+        public Refusal addTo(Refusal refusal) {
+            var why = remarks.stream().reduce(refusal.why(), (text, one) -> text + " " + one);
+            return new Refusal(refusal.code(), refusal.what(), why, refusal.remedy());
         }
     }
 
-    record Failed(Refusal refusal) implements Result {
-        @Override
-        public Planned applyTo(Planned planned) {
-            return refusal;
-        }
-    }
+    record Failed(Refusal refusal) implements Result {}
 }

@@ -6,19 +6,29 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.rehearsal.RehearsalCluster;
+import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -45,8 +55,12 @@ final class RestoreToolSelectorTest {
                     host.tools = List.of(IN_IMAGE, ON_HOST, "/usr/bin/etcdctl");
                 })
                 .state();
-        var plan =
-                restoring(new RestoreToolSelector(new Hosts(List.of(failing))).dropFailingTools(restoring(seen), seen));
+        var simulated = new RehearsalCluster(Scene.NAME, 1, new SettableClock(Scene.AT));
+        var cluster = new ReadOnlyCluster(
+                simulated.inventory(List.of("console:ops")), simulated, new Hosts(List.of(failing)));
+        var access = Optional.of(new PlanJob.Access(cluster, Disk.UNLIMITED));
+        var job = new PlanJob(new Restore(), Plans.replace().ask(), seen, seen, access, Optional.empty());
+        var plan = (Plan) PlanPass.plan(PlanPass.CHECK, job);
         return ((Action.RestoreData) plan.step(1).action()).program();
     }
 
@@ -56,8 +70,37 @@ final class RestoreToolSelectorTest {
         var action = new Action.RestoreData(at, "/var/lib/etcd", "a.db", tool, "etcd", "a", "", "", Scene.peer(1), 0);
         var anything = new Check.Anything();
         return Plans.replace()
-                .with(List.of(
-                        new Step("Restore", Risk.DISASTER, "", anything, action, anything, new Undo.NotNeeded(), 1)));
+                .with(List.of(new Step(
+                        "Restore",
+                        Risk.DISASTER,
+                        "",
+                        anything,
+                        action,
+                        new HostCheck.DataEntry(at, "/var/lib/etcd", "restored"),
+                        new Undo.NotNeeded(),
+                        1)));
+    }
+
+    private record Restore() implements Runbook {
+        @Override
+        public String name() {
+            return "restore";
+        }
+
+        @Override
+        public Phrase phrase() {
+            throw new UnsupportedOperationException("nobody types it");
+        }
+
+        @Override
+        public String summary() {
+            return "restore";
+        }
+
+        @Override
+        public Planned plan(Ask ask, ClusterState seen) {
+            return restoring(seen);
+        }
     }
 
     private record Hosts(List<String> failing) implements ForwardingHosts {

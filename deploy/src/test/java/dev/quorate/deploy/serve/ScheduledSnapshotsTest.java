@@ -258,9 +258,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         round.run();
         Files.move(home.resolve("second"), home.resolve("away"));
 
-        assertThat(obtain("latest").applyTo(new Refusal("I did not plan.", "I have no login.", "Type this.")))
-                .isInstanceOfSatisfying(
-                        Refusal.class, told -> assertThat(told.why()).contains("may have a better snapshot"));
+        var ready = (SnapshotProvider.Ready) obtain("latest");
+        assertThat(ready.addTo(new Refusal("I did not plan.", "I have no login.", "Type this."))
+                        .why())
+                .contains("may have a better snapshot");
     }
 
     @Test

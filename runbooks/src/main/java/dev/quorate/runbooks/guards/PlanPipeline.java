@@ -43,8 +43,8 @@ public final class PlanPipeline {
         });
     }
 
-    /// For a runbook that needs no quorum. The members may not tell their versions then, so it must report the
-    /// hazards of a release itself.
+    /// For a runbook that needs no quorum. It skips `VERSION_HAZARDS`, which needs the versions that a quorum
+    /// reports.
     public static Planned planAndReview(ClusterState seen, Function<ClusterState, Planned> plan) {
         return planAndApply(EnumSet.complementOf(EnumSet.of(RunbookPass.VERSION_HAZARDS)), seen, plan);
     }

@@ -9,7 +9,8 @@ import java.util.Set;
 /// [PlanPipeline] runs it as a part of the runbook, so it applies to requests, advice and `check` alike. The list
 /// goes on in `core.planning.PlanPass`.
 ///
-/// A rule that holds for the steps of any runbook, and needs only the observation, belongs here.
+/// Steps and remarks that the built-in runbooks share belong here. A runbook that does not use the pipeline gets
+/// none.
 enum RunbookPass {
     /// Adds remarks, and can refuse. Reports the known bugs of the members' release. It comes first, because a
     /// release that would crash is worth knowing before any work on a host.
@@ -38,8 +39,8 @@ enum RunbookPass {
     DEPENDENT_UNITS,
 
     /// Adds steps and remarks, and can refuse. Asks the start gate about each start of etcd. It comes last, because
-    /// it must see every step that the runner will see. The only step that it adds is a snapshot before a final
-    /// upgrade.
+    /// it must see every step that the runner will see. Before a final upgrade, it adds a snapshot, and makes that
+    /// start a point of no return.
     START_SAFETY;
 
     static Planned applyAll(Set<RunbookPass> passes, ClusterState seen, Planned written) {

@@ -41,9 +41,9 @@ import java.util.stream.Stream;
 /// 1. Stop etcd on all hosts, and keep it stopped. Disable it where a reboot could form a second majority.
 /// 2. Verify that no other host has newer data than the chosen one.
 /// 3. Copy the chosen member's data, so that an abort can put it back.
-/// 4. Commit the end of its write-ahead log, if that may hold acknowledged writes.
+/// 4. Commit the end of its write-ahead log, if that may hold acknowledged writes or the start depends on it.
 /// 5. Start it alone with force-new-cluster, and remove that setting right afterwards.
-/// 6. Join the other hosts one after the other, as learners first, with their old data moved aside.
+/// 6. Join the other hosts one after the other, with their old data moved aside, as learners if etcd has those.
 ///
 /// `plan` has the refusals, `listSteps` has the steps, and [ForceNewClusterRemarks] words the card.
 record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {

@@ -35,7 +35,11 @@ import java.util.Set;
 /// 5. Add a learner, start it with temporary settings, wait until it has caught up, and promote it.
 /// 6. Verify the cluster's health, remove the temporary settings, and compare the data of all members.
 ///
-/// `findObstacle` has the refusals in their order, and `listSteps` has the steps.
+/// Steps 2 and 3 change places if the member's data differs or its node is lost. Before etcd 3.4, it joins as a
+/// voter.
+///
+/// `planWithQuorum` refuses first, for a cluster that is unclear. `findObstacle` has the further refusals in their
+/// order, and `listSteps` has the steps.
 public final class ReplaceMember extends BuiltInRunbook {
     public ReplaceMember() {
         super(

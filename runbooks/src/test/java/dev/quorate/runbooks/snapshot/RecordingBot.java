@@ -221,7 +221,7 @@ final class RecordingBot implements AutoCloseable {
         return name.filter(_ -> word.equals("latest"))
                 .<Planned>flatMap(file -> LatestRestoreGuard.findRefusal(
                         seen, Survey.chooseRestore(seen), seen.catalog().findByName(file)))
-                .orElseGet(() -> supplied.applyTo(SnapshottingBot.plan(name.orElse(word), seen)));
+                .orElseGet(() -> SnapshottingBot.complete(supplied, SnapshottingBot.plan(name.orElse(word), seen)));
     }
 
     String answer(String question, ClusterState seen) {

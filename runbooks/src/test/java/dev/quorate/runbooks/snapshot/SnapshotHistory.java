@@ -103,9 +103,9 @@ final class SnapshotHistory {
         var purpose = pick(List.of(Provenance.Purpose.BEFORE_REPAIR, Provenance.Purpose.BEFORE_RESTORE));
         badData.add(bot.planSaves(purpose));
 
-        var latest = bot.snapshotScheduler
-                .obtain(Scene.NAME, "latest", _ -> {})
-                .applyTo(SnapshottingBot.plan("latest", bot.allLost()));
+        var latest = SnapshottingBot.complete(
+                bot.snapshotScheduler.obtain(Scene.NAME, "latest", _ -> {}),
+                SnapshottingBot.plan("latest", bot.allLost()));
         var advised = cluster.truth(SnapshottingBot.restoredBy(bot.restorePlan(bot.advisedForLostKeys())));
         switch (latest) {
             case Plan plan -> assertThat(SnapshottingBot.restoredBy(plan)).isEqualTo(advised.name());

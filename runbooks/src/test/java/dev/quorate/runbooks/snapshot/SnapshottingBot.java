@@ -14,12 +14,14 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
@@ -144,7 +146,7 @@ final class SnapshottingBot {
     }
 
     Plan restorePlan(String word) {
-        var planned = snapshotScheduler.obtain(Scene.NAME, word, _ -> {}).applyTo(plan(word, allLost()));
+        var planned = complete(snapshotScheduler.obtain(Scene.NAME, word, _ -> {}), plan(word, allLost()));
         assertThat(planned).isInstanceOf(Plan.class);
         var plan = (Plan) planned;
         assertThat(cluster.folder.files).containsKey(restoredBy(plan));
@@ -204,5 +206,14 @@ final class SnapshottingBot {
                         (command, look) ->
                                 ADVISED.matcher(command).results().findFirst().map(found -> plan(found.group(1), look)))
                 .text();
+    }
+
+    /// Adds to a runbook's answer what the request says about its snapshot.
+    static Planned complete(SnapshotProvider.Result supplied, Planned planned) {
+        return switch (supplied) {
+            case SnapshotProvider.Failed(var refusal) -> refusal;
+            case SnapshotProvider.Ready ready ->
+                planned instanceof Plan plan ? ready.addTo(plan) : ready.addTo((Refusal) planned);
+        };
     }
 }

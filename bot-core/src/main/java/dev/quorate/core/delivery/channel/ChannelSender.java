@@ -96,7 +96,7 @@ public final class ChannelSender<M> {
                 () -> chatCaller.hasLastUploadFailed() ? NextTurn.NEVER : files.sendNext(),
                 () -> incidents.postNext(first),
                 this::sendNextInOrder,
-                // A call must not wait behind a line that is stuck.
+                // Post an incident's message out of order if the line before it is stuck, because it alerts people.
                 () -> incidents.postNext(Long.MAX_VALUE),
                 cards::sendNext,
                 incidents::editNext,
