@@ -34,7 +34,10 @@ public enum FactKind {
 
     /// Whether etcd reports the fact, and not a host or Kubernetes.
     public boolean isFromEtcd() {
-        return compareTo(ALARM) <= 0;
+        return switch (this) {
+            case CLUSTER, LEADER, MEMBER, HEALTH, VERSION, ALARM -> true;
+            case MACHINE, BOOT, UNIT, RUN, DATA, MANIFEST, POD, TEMPLATE, CONFIGMAP, OTHER -> false;
+        };
     }
 
     String key() {
