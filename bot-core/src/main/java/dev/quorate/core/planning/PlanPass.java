@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 /// with the runbook's plan, which [StatefulSetGuard] asks for or refuses, and which has been through the list in
 /// `runbooks.guards.RunbookPass`.
 ///
-/// A new rule for all runbooks belongs here. Add it to `ADVICE` and `CHECK` too if they must obey it.
+/// A new rule for all runbooks belongs here. Add it to `ADVICE` and `CHECK` too if they must obey it. Commands
+/// that are only printed arrive as a refusal, and skip this list. For those of pods, [StatefulSetGuard] itself
+/// applies `WALK` and `FOREIGN_CLUSTER_ID`.
 enum PlanPass {
     /// Can refuse. Keeps a plan off a host with several members. It comes first, because no later check can tell
     /// their units apart.
