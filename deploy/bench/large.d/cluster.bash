@@ -11,8 +11,8 @@ begin_large() { # MEGABYTES
   start_bot
 }
 
-prepare_large() { # MEGABYTES
-  begin_benchmark 3 --etcd "$version" --disk "$(($1 * 2 / 1000 + 4))G"
+prepare_large() { # MEGABYTES [CHOICES of the lab]
+  begin_benchmark 3 --etcd "$version" --disk "$(($1 * 2 / 1000 + 4))G" "${@:2}"
   programs=$(dirname "$("$root/deploy/tools/etcd-binary" etcd "$version")")
   (cd "$root/deploy/bench/large.d/load" && go build -buildvcs=false -o "$work/load") || stop 2 "Go could not build deploy/bench/large.d/load, see above."
 }

@@ -28,9 +28,10 @@ const (
 	stamp = "sent at "
 )
 
-// Writes as fast as the members acknowledge. It speaks gRPC, which costs them less than the HTTP gateway.
-// Prints the count of writes, the ms that they took, and the longest lag in ms of the change log in the folder.
-func flood(duration time.Duration, folder string, members []string) {
+// Writes at this rate a second, or with 0 as fast as the members acknowledge. It speaks gRPC, which costs them less
+// than the HTTP gateway. Prints the count of writes, the ms that they took, and the longest lag in ms of the newest
+// file in the folder, which a change log or `etcdctl watch` writes.
+func flood(duration time.Duration, rate int64, folder string, members []string) {
 	// Leaves the processors to the members.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(800)
@@ -50,9 +51,13 @@ func flood(duration time.Duration, folder string, members []string) {
 				request := etcdserverpb.PutRequest{Value: make([]byte, floodedValue)}
 				rand.Read(request.Value)
 				copy(request.Value, stamp)
-				for now := time.Now(); now.Sub(start) < duration; now = time.Now() {
-					request.Key = fmt.Appendf(request.Key[:0], "flood/%05d", sent.Add(1)%floodedKeys)
-					binary.BigEndian.PutUint64(request.Value[len(stamp):], uint64(now.UnixNano()))
+				for time.Since(start) < duration {
+					number := sent.Add(1)
+					if rate > 0 {
+						time.Sleep(time.Until(start.Add(time.Duration(number) * time.Second / time.Duration(rate))))
+					}
+					request.Key = fmt.Appendf(request.Key[:0], "flood/%05d", number%floodedKeys)
+					binary.BigEndian.PutUint64(request.Value[len(stamp):], uint64(time.Now().UnixNano()))
 					if _, err := keys.Put(patient, &request); err != nil {
 						log.Fatalf("%s did not acknowledge a write: %v", member, err)
 					}

@@ -3,7 +3,7 @@
 //	load create HOST:PORT KEYS BATCH BYTES   writes keys with values of that size, BATCH of them in each revision
 //	load fill SNAPSHOT MEGABYTES   adds keys to a snapshot until it has that size
 //	load fill-small SNAPSHOT MB    the same with small keys, each written twice
-//	load flood SECONDS FOLDER HOST:PORT...   writes as fast as it can, and measures the lag of the change log in that folder
+//	load flood SECONDS RATE FOLDER HOST:PORT...   writes at that rate, and measures the lag of the newest file in that folder
 //	load halve SNAPSHOT            deletes the older half of its changes, which leaves their pages free
 //	load stalls ENDPOINT...        runs four kinds of client until its input ends, then prints how each has stalled
 //	load write ENDPOINT            writes until its input ends, then prints the longest pause in ms and the count of writes
@@ -46,13 +46,13 @@ func main() {
 		}
 	case len(os.Args) > 2 && os.Args[1] == "stalls":
 		stalls(os.Args[2:])
-	case len(os.Args) > 4 && os.Args[1] == "flood":
+	case len(os.Args) > 5 && os.Args[1] == "flood":
 		duration, err := time.ParseDuration(os.Args[2] + "s")
 		if err != nil {
 			log.Fatal(err)
 		}
-		flood(duration, os.Args[3], os.Args[4:])
+		flood(duration, number(os.Args[3]), os.Args[4], os.Args[5:])
 	default:
-		log.Fatal("usage: load create HOST:PORT KEYS BATCH BYTES, load fill[-small] SNAPSHOT MEGABYTES, load flood SECONDS FOLDER HOST:PORT..., load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
+		log.Fatal("usage: load create HOST:PORT KEYS BATCH BYTES, load fill[-small] SNAPSHOT MEGABYTES, load flood SECONDS RATE FOLDER HOST:PORT..., load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
 	}
 }

@@ -204,8 +204,8 @@ public final class ChangeRecorder {
             }
         }
         if (!withGap.isEmpty() && backlog.delaysGap(clock.elapsed())) {
-            throw new IOException(
-                    "I could not keep up with the changes more than once, and pause for up to an hour to spare etcd");
+            throw new IOException("I could not keep up with the changes, and pause for up to "
+                    + BacklogPolicy.MAX_PAUSE.toMinutes() + " minutes to spare etcd");
         }
         for (var endpoint : withGap.isEmpty() ? others : withGap) {
             try {
@@ -255,7 +255,7 @@ public final class ChangeRecorder {
                 || (witness.isPresent() && watch.compareWith(witness.get()) == Shared.NO)) {
             return Optional.of(LogTimeline.StartReason.BREAK);
         }
-        backlog.noteBacklog(watch.revision() - end.last());
+        backlog.noteBacklog(end.last(), watch.revision(), clock.elapsed());
         return backlog.isGivenUp()
                 ? Optional.of(LogTimeline.StartReason.GAP)
                 : Optional.ofNullable(verdicts.get(endpoint));
@@ -370,7 +370,7 @@ public final class ChangeRecorder {
             if (revision.isPresent() && revision.getAsLong() < start.last()) {
                 throw new IOException("the revision of " + endpoint + " went back");
             }
-            revision.ifPresent(reached -> backlog.noteBacklog(reached - writer.last()));
+            revision.ifPresent(reached -> backlog.noteLag(writer.last(), reached, clock.elapsed()));
             if (backlog.isGivenUp()) {
                 throw new IOException("I am so far behind that catching up would slow etcd down");
             }

@@ -250,9 +250,40 @@ final class ChangeRecorderTest {
     void a_watch_that_falls_far_behind_is_ended() throws IOException {
         members.getFirst().isMute = true;
         write(20_001);
-        pass(2);
+        pass(3);
 
         assertOneGapAndRequests(2L, 20_003L);
+    }
+
+    @Test
+    void a_burst_of_a_minute_makes_one_gap_which_ends_seconds_after_it() throws IOException {
+        for (var burst = 1; burst <= 3; burst++) {
+            flood(60);
+            assertThat(listTimelines()).as("no timeline begins during a burst").hasSize(burst);
+
+            pass(4);
+            assertThat(recorder.progress().failure()).isEmpty();
+            assertThat(listTimelines()).hasSize(burst + 1);
+        }
+    }
+
+    @Test
+    void a_cluster_that_stays_busy_gets_a_new_timeline_after_ten_minutes() throws IOException {
+        flood(9 * 60);
+        assertThat(listTimelines()).hasSize(1);
+
+        flood(90);
+        assertThat(listTimelines()).hasSize(2);
+    }
+
+    /// Raises the revision by 14,000 a second, of which no member sends any.
+    private void flood(int seconds) {
+        members.forEach(member -> member.isMute = true);
+        for (var second = 0; second < seconds; second++) {
+            history.add(Changes.put(members.getLast().revision() + 14_000, "/key", history.size() + 1L, 0));
+            pass(1);
+        }
+        members.forEach(member -> member.isMute = false);
     }
 
     @Test
@@ -296,10 +327,10 @@ final class ChangeRecorderTest {
             pass(1);
         }
         assertThat(listTimelines())
-                .as("the first, and gaps after 0, 1, 3, 7 and 15 minutes")
-                .hasSize(6);
+                .as("the first, and gaps after 0, 1, 2, 3, 4, 5, 10 and 20 minutes")
+                .hasSize(9);
 
-        pass(120);
+        pass(10);
         write(1);
         pass(1);
 
