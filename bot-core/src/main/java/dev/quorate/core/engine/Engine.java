@@ -422,7 +422,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Lets each run finish its current action and park. Returns false if one did not in time.
     public boolean parkRunsForShutdown(Duration within) {
         shuttingDown.set(true);
-        rooms.queues().forEach(RunQueue::stopEarlyPolls);
+        rooms.queues().forEach(RunQueue::stopPolls);
         var deadline = clock.elapsed().plus(within);
         try {
             for (var queue : rooms.queues()) {

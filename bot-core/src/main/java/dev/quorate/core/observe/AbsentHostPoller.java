@@ -36,13 +36,19 @@ public final class AbsentHostPoller implements ClusterReader {
 
     private final ClusterReader cluster;
     private final Clock clock;
+    private final Duration interval;
     private final Map<Url, Poll<Url, EndpointView>> endpointPolls = new ConcurrentHashMap<>();
     private final Map<Address, Poll<Address, HostView>> hostPolls = new ConcurrentHashMap<>();
     private volatile Optional<Duration> endsAt = Optional.empty();
 
     public AbsentHostPoller(ClusterReader cluster, Clock clock) {
+        this(cluster, clock, POLL_INTERVAL);
+    }
+
+    AbsentHostPoller(ClusterReader cluster, Clock clock, Duration interval) {
         this.cluster = cluster;
         this.clock = clock;
+        this.interval = interval;
     }
 
     /// Begins to poll those of these hosts that the observation has waited for in vain. Simulated time would race
@@ -104,10 +110,11 @@ public final class AbsentHostPoller implements ClusterReader {
     }
 
     private boolean isDead(Url endpoint) {
-        return Optional.ofNullable(endpointPolls.get(endpoint))
-                .flatMap(poll -> poll.lastSilentView)
-                .filter(TimeoutPolicy::isDeadEndpoint)
-                .isPresent();
+        return findSilentView(endpoint).filter(TimeoutPolicy::isDeadEndpoint).isPresent();
+    }
+
+    private Optional<EndpointView> findSilentView(Url endpoint) {
+        return Optional.ofNullable(endpointPolls.get(endpoint)).flatMap(poll -> poll.lastSilentView);
     }
 
     private boolean hasDeadEndpoint(Address host) {
@@ -147,6 +154,11 @@ public final class AbsentHostPoller implements ClusterReader {
     }
 
     @Override
+    public void noteObservation(ClusterState seen) {
+        cluster.noteObservation(seen);
+    }
+
+    @Override
     public EtcdReader etcd() {
         return new ForwardingEtcdReader() {
             @Override
@@ -156,9 +168,12 @@ public final class AbsentHostPoller implements ClusterReader {
 
             @Override
             public EndpointView observe(Url endpoint, Duration deadline) {
-                return Optional.ofNullable(endpointPolls.get(endpoint))
-                        .flatMap(poll -> poll.lastSilentView)
-                        .orElseGet(() -> cluster.etcd().observe(endpoint, deadline));
+                return findSilentView(endpoint).orElseGet(() -> cluster.etcd().observe(endpoint, deadline));
+            }
+
+            @Override
+            public EndpointView poll(Url endpoint, Duration deadline) {
+                return findSilentView(endpoint).orElseGet(() -> cluster.etcd().poll(endpoint, deadline));
             }
         };
     }
@@ -210,7 +225,7 @@ public final class AbsentHostPoller implements ClusterReader {
                 while (!stopped && lastSilentView.isPresent() && !hasExpired()) {
                     var began = clock.elapsed();
                     readOnce();
-                    var pause = POLL_INTERVAL.minus(clock.elapsed().minus(began));
+                    var pause = interval.minus(clock.elapsed().minus(began));
                     if (pause.isPositive()) {
                         clock.pause(pause);
                     }

@@ -148,7 +148,9 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
             timeouts.readEndpoints(unlisted, hostReads).stream()
                     .filter(EndpointView.Answered.class::isInstance)
                     .forEach(views::add);
-            return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
+            var seen = new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
+            cluster.noteObservation(seen);
+            return seen;
         }
     }
 

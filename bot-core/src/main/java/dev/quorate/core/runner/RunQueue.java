@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.AbsentHostPoller;
+import dev.quorate.core.observe.RemovedHostPoller;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Refusal;
@@ -37,7 +38,7 @@ public final class RunQueue {
 
     private final MemberListCache memberCache;
     private final ClusterPorts ports;
-    private final ClusterReader cluster;
+    private final RemovedHostPoller cluster;
     private final RunContext context;
     private final Clock clock;
     private volatile Optional<Thread> runnerThread = Optional.empty();
@@ -52,7 +53,8 @@ public final class RunQueue {
         var reader = ports.reader();
         memberCache = new MemberListCache(reader.etcd());
         this.ports = ports;
-        this.cluster = new ReadOnlyCluster(reader.names(), memberCache, reader.hosts());
+        this.cluster = new RemovedHostPoller(
+                new ReadOnlyCluster(reader.names(), memberCache, reader.hosts()), context.clock());
         this.context = context;
         this.clock = context.clock();
         this.lastStartAt = clock.elapsed();
@@ -169,7 +171,12 @@ public final class RunQueue {
     }
 
     /// Ends the polls that no run has taken over.
-    public synchronized void stopEarlyPolls() {
+    public synchronized void stopPolls() {
+        cluster.close();
+        stopEarlyPolls();
+    }
+
+    private void stopEarlyPolls() {
         earlyPolls.ifPresent(early -> early.poller().stopPolling());
         earlyPolls = Optional.empty();
     }

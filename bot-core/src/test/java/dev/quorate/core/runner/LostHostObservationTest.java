@@ -6,12 +6,14 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.RemovedHostPoller;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -21,6 +23,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
@@ -38,7 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/// When the looks of a run wait for a lost host, and that its return is noticed.
+/// When observations wait for a lost host, and that its return is noticed.
 final class LostHostObservationTest {
     private static final Address LOST = new Address("10.0.1.3");
     private static final Mark STOP = Mark.forward(1);
@@ -155,6 +158,70 @@ final class LostHostObservationTest {
         Await.until("no poll is left", () -> ports.blocked.get() == 0);
     }
 
+    @Test
+    void a_lost_host_that_is_no_member_any_more_delays_no_later_observation() throws Exception {
+        var reader = afterRemoval();
+        time.advance(Duration.ofDays(1));
+
+        for (var purpose : List.of(Purpose.DECISION, new Purpose.Poll())) {
+            var seen = new Observer(time).observe(reader, purpose);
+            assertThat(seen.endpoints()).hasSize(3);
+            assertThat(seen.answered()).hasSize(2);
+        }
+        assertThat(reader.etcd().poll(cluster.inventory(List.of()).endpoints().getLast(), Duration.ZERO))
+                .isInstanceOf(EndpointView.Silent.class);
+        assertThat(ports.waitedFor).hasValue(0);
+
+        reader.close();
+        new Observer(time).observe(reader, Purpose.DECISION);
+        Await.until("no poll is left", () -> ports.blocked.get() == 0);
+    }
+
+    @Test
+    void a_removed_host_is_read_again_as_soon_as_its_port_refuses_a_poll() throws Exception {
+        var reader = afterRemoval();
+        ports.silence = EndpointView.Silence.REFUSED;
+        ports.letEachPollEndOnce();
+        cluster.powerOn(3);
+
+        assertThat(new Observer(time).observe(reader, Purpose.DECISION).facts(LOST))
+                .isPresent();
+        Await.until("no poll is left", () -> ports.blocked.get() == 0);
+    }
+
+    @Test
+    void without_a_quorum_a_removed_host_is_waited_for_again() throws Exception {
+        var reader = afterRemoval();
+        cluster.kill(2);
+        new Observer(time).observe(reader, Purpose.DECISION);
+        cluster.powerOn(3);
+
+        assertThat(new Observer(time).observe(reader, Purpose.DECISION).facts(LOST))
+                .isPresent();
+    }
+
+    @Test
+    void the_host_of_a_member_is_waited_for_however_long_it_has_been_away() throws Exception {
+        var reader = afterPowerOff();
+        cluster.powerOn(3);
+
+        assertThat(isBack(new Observer(time).observe(reader, Purpose.DECISION))).isTrue();
+    }
+
+    private RemovedHostPoller afterRemoval() throws InterruptedException {
+        var via = cluster.inventory(List.of()).endpoints().getFirst();
+        cluster.call(new EtcdCall.Remove(cluster.memberOn(3)), via, Await.DEADLINE);
+        return afterPowerOff();
+    }
+
+    private RemovedHostPoller afterPowerOff() throws InterruptedException {
+        cluster.powerOff(3);
+        var reader = new RemovedHostPoller(clusterPorts, new PretendedRealTime(time));
+        new Observer(time).observe(reader, Purpose.DECISION);
+        ports.waitedFor.set(0);
+        return reader;
+    }
+
     private void assertSeesReturnBefore(Mark mark) throws InterruptedException {
         try (var runObserver = afterFirstLook(Risk.DISASTER)) {
             cluster.powerOn(3);
@@ -241,9 +308,15 @@ final class LostHostObservationTest {
         public EndpointView observe(Url endpoint, Duration deadline) {
             dial(endpoint.address());
             var view = cluster.observe(endpoint, deadline);
+            var waited = new Evidence(time.now(), view.evidence().source(), deadline);
             return view instanceof EndpointView.Silent && endpoint.address().equals(LOST)
-                    ? new EndpointView.Silent(endpoint, view.evidence(), silence, "no answer")
+                    ? new EndpointView.Silent(endpoint, waited, silence, "no answer")
                     : view;
+        }
+
+        @Override
+        public EndpointView poll(Url endpoint, Duration deadline) {
+            return observe(endpoint, deadline);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.quorate.core.observe.access;
 
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
@@ -14,6 +15,9 @@ public interface ClusterReader {
     HostReader hosts();
 
     RecentTimeouts silences();
+
+    /// Gets each reading of all endpoints. Like `silences`, it decides only how long later observations wait.
+    default void noteObservation(ClusterState seen) {}
 
     default Inventory inventory() {
         return names().inventory();

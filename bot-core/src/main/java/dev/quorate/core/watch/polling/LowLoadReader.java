@@ -1,5 +1,6 @@
 package dev.quorate.core.watch.polling;
 
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
@@ -16,17 +17,30 @@ import java.util.List;
 
 /// A reader without the calls that put load on members. Nobody has asked for the watch's observations, so they must
 /// be harmless.
-record LowLoadReader(HostNames names, EtcdReader etcd, HostReader hosts, RecentTimeouts silences)
-        implements ClusterReader {
+record LowLoadReader(ClusterReader cluster, EtcdReader etcd, RecentTimeouts silences) implements ClusterReader {
     /// For an observation that finds causes.
     static ClusterReader forDiagnosis(ClusterReader cluster) {
-        return new LowLoadReader(cluster.names(), new Etcd(cluster.etcd(), false), cluster.hosts(), cluster.silences());
+        return new LowLoadReader(cluster, new Etcd(cluster.etcd(), false), cluster.silences());
     }
 
     /// For the poll of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
     static ClusterReader forPolling(ClusterReader cluster) {
-        return new LowLoadReader(
-                cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new RecentTimeouts());
+        return new LowLoadReader(cluster, new Etcd(cluster.etcd(), true), new RecentTimeouts());
+    }
+
+    @Override
+    public HostNames names() {
+        return cluster.names();
+    }
+
+    @Override
+    public HostReader hosts() {
+        return cluster.hosts();
+    }
+
+    @Override
+    public void noteObservation(ClusterState seen) {
+        cluster.noteObservation(seen);
     }
 
     private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {
