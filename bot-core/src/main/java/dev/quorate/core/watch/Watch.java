@@ -169,7 +169,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         var every = sharedParts.pollInterval();
         for (var watch : watches.values()) {
             var first = every.multipliedBy(loops.size()).dividedBy(watches.size());
-            var loop = new WatchLoop(watch.name().value(), watch::runRound, first, sharedParts);
+            var loop = newLoop(watch.name().value(), watch::runRound, first);
             loops.put(watch.name(), loop);
             watch.onDisconnect(loop::wake);
             threads.execute(loop);
@@ -179,22 +179,25 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
                 checkBotHealth();
                 return every.dividedBy(5);
             };
-            threads.execute(new WatchLoop("myself", own, Duration.ZERO, sharedParts));
+            threads.execute(newLoop("myself", own, Duration.ZERO));
         }
         if (!watches.isEmpty()) {
             WatchLoop.Round saving = () -> {
                 sharedParts.histories().saveDue();
                 return every;
             };
-            threads.execute(new WatchLoop("the histories", saving, every, sharedParts));
+            threads.execute(newLoop("the histories", saving, every));
         }
         for (var pager : pagers) {
-            var loop = new WatchLoop("the pager", pager::runRound, Duration.ZERO, sharedParts);
+            var loop = newLoop("the pager", pager::runRound, Duration.ZERO);
             sharedParts.recorder().onChange(loop::wake);
             threads.execute(loop);
         }
-        heartbeat.ifPresent(
-                feed -> threads.execute(new WatchLoop("the heartbeat", feed::runRound, every, sharedParts)));
+        heartbeat.ifPresent(feed -> threads.execute(newLoop("the heartbeat", feed::runRound, every)));
+    }
+
+    private WatchLoop newLoop(String name, WatchLoop.Round round, Duration first) {
+        return new WatchLoop(name, round, first, sharedParts.pollInterval(), sharedParts.clock(), threads::isShutdown);
     }
 
     /// Observes every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the

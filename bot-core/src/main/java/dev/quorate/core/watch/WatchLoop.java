@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +17,12 @@ final class WatchLoop implements Runnable {
     /// Alerts and broken connections bring a round forward, but no closer to the last one.
     private static final Duration MIN_PAUSE = Duration.ofMillis(500);
 
-    /// A round that is overdue by this much is reported. The first ones have their handshakes to make.
+    /// A round that is overdue by this much is reported.
     private static final Duration MAX_LAG = Duration.ofSeconds(30);
 
-    private static final Duration MAX_FIRST_LAG = Duration.ofMinutes(2);
+    /// No lag is reported this soon after the start. The first rounds of all clusters have their handshakes to make,
+    /// and the second rounds of those that were quick wait for them.
+    private static final Duration START_TIME = Duration.ofMinutes(2);
 
     interface Round {
         /// Returns how soon after its beginning the next is due.
@@ -28,22 +31,24 @@ final class WatchLoop implements Runnable {
 
     private final String name;
     private final Round round;
-    private final Watch.SharedParts sharedParts;
+    private final Duration pollInterval;
+    private final BooleanSupplier isClosed;
     private final Clock clock;
     private final Semaphore wakeSignal = new Semaphore(0);
+    private final Duration startEndsAt;
     private Duration nextRoundAt;
     /// When the oldest round that has not ended well was due. So a round that keeps failing shows as lag.
     private volatile Duration unseenSince;
 
-    private volatile Duration allowedLag = MAX_FIRST_LAG;
-
-    WatchLoop(String name, Round round, Duration first, Watch.SharedParts sharedParts) {
+    WatchLoop(String name, Round round, Duration first, Duration pollInterval, Clock clock, BooleanSupplier isClosed) {
         this.name = name;
         this.round = round;
-        this.sharedParts = sharedParts;
-        clock = sharedParts.clock();
+        this.pollInterval = pollInterval;
+        this.clock = clock;
+        this.isClosed = isClosed;
         nextRoundAt = clock.elapsed().plus(first);
         unseenSince = nextRoundAt;
+        startEndsAt = nextRoundAt.plus(START_TIME);
     }
 
     void wake() {
@@ -56,19 +61,18 @@ final class WatchLoop implements Runnable {
     }
 
     boolean isLate() {
-        return lag().compareTo(allowedLag) > 0;
+        return lag().compareTo(MAX_LAG) > 0 && clock.elapsed().compareTo(startEndsAt) > 0;
     }
 
     @Override
     public void run() {
         try {
-            while (!sharedParts.threads().isShutdown()) {
+            while (!isClosed.getAsBoolean()) {
                 if (wakeSignal.tryAcquire(nextRoundAt.minus(clock.elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
                     wakeSignal.drainPermits();
                 }
                 runRound(clock.elapsed());
-                clock.pause(Collections.min(
-                        List.of(MIN_PAUSE, sharedParts.pollInterval().dividedBy(10))));
+                clock.pause(Collections.min(List.of(MIN_PAUSE, pollInterval.dividedBy(10))));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -80,10 +84,9 @@ final class WatchLoop implements Runnable {
         try {
             nextRoundAt = Collections.max(List.of(began.plus(round.run()), clock.elapsed()));
             unseenSince = nextRoundAt;
-            allowedLag = MAX_LAG;
         } catch (RuntimeException e) {
-            nextRoundAt = began.plus(sharedParts.pollInterval());
-            if (!failedBefore && !sharedParts.threads().isShutdown()) {
+            nextRoundAt = began.plus(pollInterval);
+            if (!failedBefore && !isClosed.getAsBoolean()) {
                 LOG.error("the watch of {} fails, and tries again", name, e);
             }
         }
