@@ -13,13 +13,6 @@ rounds=5
 markdown=no
 usage='[ROUNDS=5] [--markdown]'
 
-begin_rounds() { # ARGUMENTS of the script
-  local argument
-  for argument; do take_argument "$argument"; done
-  begin_benchmark 3
-  start_bot
-}
-
 take_argument() { # ARGUMENT
   case $1 in
     --markdown) markdown=yes ;;

@@ -35,7 +35,6 @@ final class V2StoreReader {
     /// fails if that is more than 1,000 events ago, and otherwise waits.
     private static final String FIRST_WRITE_PATH = "/v2/keys/?wait=true&recursive=true&waitIndex=1";
 
-    private static final Duration FIRST_WRITE_TIME = Duration.ofMillis(100);
     private static final Duration MIN_READ_TIME = Duration.ofMillis(750);
     private static final Duration MAX_READ_TIME = Duration.ofSeconds(2);
     private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
@@ -44,6 +43,7 @@ final class V2StoreReader {
     private final DeadlineExecutor executor;
     private final BiFunction<Url, Duration, EtcdHttpConnection> connector;
     private final Map<Url, Reading> lastReadings = new ConcurrentHashMap<>();
+    private final V2WriteDetector writes = new V2WriteDetector(Deadline.getSystemTicker());
 
     /// Until `recheck`, a store that is off is not asked, and one with too many keys is not listed.
     private record Reading(V2Store store, long term, Deadline recheck) {
@@ -86,7 +86,8 @@ final class V2StoreReader {
         var afterTimeout = decidesPresence && last.isEmpty() ? unread : afterFailure;
         var found = executor.runWithin(within, () -> {
                     try (var http = connector.apply(endpoint, within)) {
-                        var store = request(http, current.map(Reading::store), unread.isOnlyStore());
+                        var store = request(
+                                http, endpoint, current.map(Reading::store), unread.isOnlyStore(), decidesPresence);
                         return new Reading(
                                 store,
                                 status.term(),
@@ -107,7 +108,12 @@ final class V2StoreReader {
         return new Reading(assumed, status.term(), GrpcDeadlines.after(RETRY_INTERVAL));
     }
 
-    private V2Store request(EtcdHttpConnection http, Optional<V2Store> known, boolean isOnlyStore)
+    private V2Store request(
+            EtcdHttpConnection http,
+            Url endpoint,
+            Optional<V2Store> known,
+            boolean isOnlyStore,
+            boolean decidesPresence)
             throws IOException, InterruptedException {
         var lists = known.map(last -> last.topLevel().isPresent()).orElse(true);
         var listing = lists ? listTopLevel(http) : Optional.<EtcdHttpResponse>empty();
@@ -122,7 +128,8 @@ final class V2StoreReader {
         }
         var nodes = listing.filter(EtcdHttpResponse::isSuccess)
                 .map(found -> found.json().path("node").path("nodes"));
-        var isWritten = nodes.filter(listed -> !listed.isEmpty()).isPresent() || hasAnyWrite(http, index, known);
+        var isWritten = nodes.filter(listed -> !listed.isEmpty()).isPresent()
+                || writes.hasAnyWrite(endpoint, index, known, decidesPresence, time -> reportsWrite(http, time));
         var topLevel =
                 nodes.filter(listed -> listed.size() <= MAX_TOP_LEVEL_KEYS).map(V2StoreReader::toChecksums);
         return new V2Store(isWritten ? DataPresence.V2_KEYS : DataPresence.NONE, index, topLevel, isOnlyStore);
@@ -147,17 +154,12 @@ final class V2StoreReader {
         return checksums;
     }
 
-    /// A key that is hidden or was deleted again counts too, if the watch reports it within `FIRST_WRITE_TIME`.
-    private boolean hasAnyWrite(EtcdHttpConnection http, long index, Optional<V2Store> known)
-            throws IOException, InterruptedException {
-        if (known.filter(last -> last.index() == index || (last.hasKeys() && last.index() > 0 && last.index() < index))
-                .isPresent()) {
-            return known.get().hasKeys();
-        }
+    /// A key that is hidden or was deleted again counts too.
+    private boolean reportsWrite(EtcdHttpConnection http, Duration within) throws IOException, InterruptedException {
         var body = http.stream(FIRST_WRITE_PATH).body();
         var firstByte = executor.threads().submit(() -> body.read());
         try {
-            return GrpcDeadlines.await(firstByte, GrpcDeadlines.after(FIRST_WRITE_TIME)) >= 0;
+            return GrpcDeadlines.await(firstByte, GrpcDeadlines.after(within)) >= 0;
         } catch (StatusRuntimeException _) {
             return false;
         } finally {
