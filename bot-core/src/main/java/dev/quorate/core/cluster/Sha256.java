@@ -6,9 +6,20 @@ import java.util.HexFormat;
 
 /// SHA-256 for data that arrives in pieces.
 public final class Sha256 {
+    /// It is only copied. Looking the algorithm up takes longer than hashing the name of a key.
+    private static final MessageDigest BLANK = lookUp();
+
     private Sha256() {}
 
     public static MessageDigest newDigest() {
+        try {
+            return (MessageDigest) BLANK.clone();
+        } catch (CloneNotSupportedException _) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

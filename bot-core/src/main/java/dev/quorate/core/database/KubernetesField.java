@@ -12,6 +12,9 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
     static final KubernetesField EMPTY = new KubernetesField(ByteBuffer.allocate(0), false);
 
     KubernetesField get(int number, String name) {
+        if (!bytes.hasRemaining()) {
+            return EMPTY;
+        }
         if (!isJson) {
             return new KubernetesField(ProtobufFields.of(bytes).bytes(number), false);
         }
@@ -37,15 +40,13 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
         if (!isJson) {
             return ProtobufFields.of(bytes).number(number);
         }
-        var digits = StandardCharsets.ISO_8859_1
-                .decode(get(number, name).bytes.duplicate())
-                .toString();
+        var digits = KeyValueFields.toText(get(number, name).bytes);
         return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : 0;
     }
 
     /// Escapes stay as they are, because names, UIDs and policies have none.
     String text() {
-        var text = StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+        var text = KeyValueFields.toText(bytes);
         if (!isJson) {
             return text;
         }

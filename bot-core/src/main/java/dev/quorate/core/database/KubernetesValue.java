@@ -139,7 +139,10 @@ public record KubernetesValue(ByteBuffer value) {
     }
 
     private boolean startsWith(String start) {
-        return value.remaining() >= start.length()
-                && value.slice(value.position(), start.length()).equals(StandardCharsets.ISO_8859_1.encode(start));
+        var matches = value.remaining() >= start.length();
+        for (var at = 0; matches && at < start.length(); at++) {
+            matches = value.get(value.position() + at) == start.charAt(at);
+        }
+        return matches;
     }
 }

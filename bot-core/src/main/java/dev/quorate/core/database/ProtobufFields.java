@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /// The fields of one small protobuf message: enough to read what etcd stores without a dependency.
 public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
@@ -17,37 +15,59 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     private static final int WIRE_DELIMITED = 2;
     private static final int WIRE_FIXED32 = 5;
 
+    /// Gets the fields in the order of the message.
+    interface Visitor {
+        void visitBytes(int field, ByteBuffer value);
+
+        default void visitNumber(int field, long value) {}
+    }
+
     /// Parses a message up to the first bytes that are not valid protobuf.
     public static ProtobufFields of(ByteBuffer message) {
-        return parse(message, false, _ -> {});
+        return collect(message, false);
     }
 
     /// Parses the start of a message. Of a field that goes on beyond it, the bytes that are there are kept.
     public static ProtobufFields ofTruncated(ByteBuffer start) {
-        return parse(start, true, _ -> {});
+        return collect(start, true);
     }
 
-    private static ProtobufFields parse(ByteBuffer message, boolean isTruncated, Consumer<ProtobufFields> afterEach) {
+    private static ProtobufFields collect(ByteBuffer message, boolean isTruncated) {
         var fields = new ProtobufFields(new HashMap<>(), new HashMap<>());
+        parse(message, isTruncated, new Visitor() {
+            @Override
+            public void visitBytes(int field, ByteBuffer value) {
+                fields.pieces.put(field, value);
+            }
+
+            @Override
+            public void visitNumber(int field, long value) {
+                fields.numbers.put(field, value);
+            }
+        });
+        return fields;
+    }
+
+    static void parse(ByteBuffer message, boolean isTruncated, Visitor visitor) {
         var bytes = message.duplicate();
         try {
             var more = true;
             while (more && bytes.hasRemaining()) {
-                more = fields.readField(bytes, isTruncated);
-                afterEach.accept(fields);
+                more = readField(bytes, isTruncated, visitor);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             // The message ends in the middle of a field. The earlier fields are kept.
         }
-        return fields;
     }
 
     /// Returns all values of a repeated field of strings or bytes.
-    static List<ByteBuffer> readRepeated(ByteBuffer message, int field) {
+    static List<ByteBuffer> readRepeated(ByteBuffer message, int wanted) {
         var values = new ArrayList<ByteBuffer>();
-        Consumer<ProtobufFields> takeValue =
-                fields -> Optional.ofNullable(fields.pieces.remove(field)).ifPresent(values::add);
-        parse(message, false, takeValue);
+        parse(message, false, (field, value) -> {
+            if (field == wanted) {
+                values.add(value);
+            }
+        });
         return values;
     }
 
@@ -57,14 +77,15 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     }
 
     public ByteBuffer bytes(int field) {
-        return pieces.getOrDefault(field, ByteBuffer.allocate(0));
+        var piece = pieces.get(field);
+        return piece == null ? ByteBuffer.allocate(0) : piece;
     }
 
-    private boolean readField(ByteBuffer bytes, boolean isTruncated) {
+    private static boolean readField(ByteBuffer bytes, boolean isTruncated, Visitor visitor) {
         var tag = readVarint(bytes);
         var field = (int) (tag >>> 3);
         switch ((int) (tag & 7)) {
-            case WIRE_VARINT -> numbers.put(field, readVarint(bytes));
+            case WIRE_VARINT -> visitor.visitNumber(field, readVarint(bytes));
             case WIRE_FIXED64 -> bytes.position(bytes.position() + Long.BYTES);
             case WIRE_FIXED32 -> bytes.position(bytes.position() + Integer.BYTES);
             case WIRE_DELIMITED -> {
@@ -72,7 +93,7 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
                 if (length < 0 || length > bytes.remaining()) {
                     return false;
                 }
-                pieces.put(field, bytes.slice(bytes.position(), (int) length));
+                visitor.visitBytes(field, bytes.slice(bytes.position(), (int) length));
                 bytes.position(bytes.position() + (int) length);
             }
             default -> {

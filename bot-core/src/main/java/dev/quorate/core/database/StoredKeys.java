@@ -25,10 +25,12 @@ public final class StoredKeys {
                 if (EtcdDatabase.readLong(entry.key()) > revision) {
                     return;
                 }
-                var head = KeyValueFields.of(entry.readValue(VALUE_HEAD_BYTES));
+                var start = entry.readValue(VALUE_HEAD_BYTES);
+                var head = KeyValueFields.of(start);
                 var name = (head.key().hasRemaining() ? head : KeyValueFields.of(entry.readWholeValue())).name();
                 if (isWanted.test(name) && seen.add(name) && entry.key().remaining() == REVISION_BYTES) {
-                    visitor.visit(KeyValueFields.of(entry.readWholeValue()));
+                    visitor.visit(
+                            start.remaining() < VALUE_HEAD_BYTES ? head : KeyValueFields.of(entry.readWholeValue()));
                 }
             });
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Reads past keys from etcd's own history. It lists the names, and fetches only the values that are needed.
 public record HistoryKeySource(KeyValueReader etcd, long revision) implements PastKeys.Source {
 
-    private static final int MAX_NEIGHBORS = 256;
+    private static final int MAX_NEIGHBORS = 2048;
 
     /// A few values that nobody needs cost less than another request.
     private static final int MAX_GAP = 8;

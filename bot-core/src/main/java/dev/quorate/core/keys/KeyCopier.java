@@ -106,13 +106,14 @@ final class KeyCopier {
             var chosen = new BitSet();
             for (var number = 0; number < copied.size(); number++) {
                 if (!copied.isObject(number)) {
-                    choose(number, copied.read(number), chosen);
+                    choose(number, copied, chosen);
                 }
             }
             var unsafe = new KubernetesGuard(etcd, copied::read, true)
                     .writeSafe(copied.listObjects(), (number, change) -> {
                         if (isStillWanted.test(change.name())) {
-                            choose(number, change, chosen);
+                            choose(number, copied, chosen);
+                            objects.note(change);
                         }
                         return chosen.get(number);
                     });
@@ -121,16 +122,12 @@ final class KeyCopier {
         }
     }
 
-    private void choose(int number, KeyFile.Change change, BitSet chosen) {
+    private void choose(int number, KeyFile copied, BitSet chosen) throws IOException {
         chosen.set(number);
-        objects.note(change);
         undone.merge(
-                ChangeKind.between(
-                        change.written().isPresent(), change.replaced().isPresent()),
-                1L,
-                Long::sum);
+                ChangeKind.between(!copied.isDeleted(number, false), !copied.isDeleted(number, true)), 1L, Long::sum);
         if (firstNames.size() < KeyStager.MAX_NAMES_SHOWN) {
-            firstNames.add(change.name());
+            firstNames.add(copied.read(number).name());
         }
     }
 
