@@ -50,16 +50,17 @@ lay_pages() { # FOLDER
   cp "$root/deploy/kubernetes.yaml" "$1/deploy/"
 }
 
-# The bill of materials has the name and text of each library's license. Notices come from the libraries' jars.
+# notices.txt has the texts that the libraries' jars lack. The bill of materials cannot stand in for them, because its
+# texts are templates without the authors' names.
 lay_licenses() {
-  local doc=$tree/share/doc/quorate java
+  local doc=$tree/share/doc/quorate parts=$root/deploy/packaging/package.d java
   cp "$root/LICENSE" "$doc/copyright"
-  "$jdk/bin/java" "$root/deploy/packaging/package.d/Notices.java" "$tree"/lib/quorate/jars/*.jar >"$doc/THIRD-PARTY-NOTICES"
-  # JMustache's license asks for this line, which its jar lacks.
-  printf '\n==== jmustache\n%s\n' 'Copyright (c) 2010, Michael Bayne. Under the BSD license with three clauses; see sbom.cdx.json.' >>"$doc/THIRD-PARTY-NOTICES"
+  cp "$parts/notices.txt" "$doc/THIRD-PARTY-NOTICES"
+  "$jdk/bin/java" "$parts/Notices.java" "$tree"/lib/quorate/jars/*.jar >>"$doc/THIRD-PARTY-NOTICES"
+  cp "$parts"/licenses/* "$doc/"
   cp "$root/bot-core/src/main/resources/dev/quorate/core/picture/glyphs-license.txt" "$doc/license-of-inter"
-  # Trove uses this license, but neither its jar nor its POM has the text.
-  [[ ! -f /usr/share/common-licenses/LGPL-2.1 ]] || cp /usr/share/common-licenses/LGPL-2.1 "$doc/"
+  # The runtime's own licenses do not cover the authorities that make_runtime has put into its trust store.
+  [[ ! -d $authorities ]] || cp /usr/share/doc/ca-certificates/copyright "$doc/license-of-ca-certificates"
   ln -s ../../../lib/quorate/runtime/legal "$doc/licenses-of-java"
   java=$(sed -n 's/^JAVA_VERSION=//p' "$tree/lib/quorate/runtime/release")
   java='{"type": "platform", "name": "openjdk", "version": '$java', "licenses": [{"expression": "GPL-2.0-only WITH Classpath-exception-2.0"}]},'

@@ -3,6 +3,7 @@
 
 # Jdbi and Flyway use java.beans, which is in java.desktop.
 modules=java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,jdk.net,jdk.unsupported
+authorities=/usr/share/ca-certificates/mozilla
 
 make_runtime() { # FOLDER
   local link=("$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-man-pages --no-header-files --output "$1")
@@ -19,10 +20,12 @@ make_runtime() { # FOLDER
     cp -rL "$jdk" "$1"
     rm -rf "$1"/{include,lib/src.zip,lib/ct.sym,lib/server/*.jsa}
   fi
+  # jlink copies the licenses of the modules, but not the notice of the JDK's vendor.
+  [[ $arch != "$native" || ! -f $jdk/NOTICE ]] || cp "$jdk/NOTICE" "$1/legal/"
   # Quorate draws nothing on a screen.
   rm -f "$1"/lib/lib{awt_xawt,jawt,splashscreen,jsound,fontmanager,freetype}.so
   # Leaves out authorities that only the build machine trusts.
-  [[ ! -d /usr/share/ca-certificates/mozilla ]] || cat /usr/share/ca-certificates/mozilla/*.crt | write_trust "$jdk" "$1"
+  [[ ! -d $authorities ]] || cat "$authorities"/*.crt | write_trust "$jdk" "$1"
   [[ $arch != "$native" ]] || "$1/bin/java" -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m >/dev/null
 }
 
@@ -70,7 +73,11 @@ pack_image_base() { # FILE
   mapfile -t libraries < <({ find "$base/bin" "$tree/lib/quorate/runtime" \( -name '*.so' -o -path '*/bin/*' \) -exec ldd {} + 2>/dev/null || true; } \
     | grep -oE '[[:space:]]/(usr/)?lib[^ ]+' | tr -d ' \t' | sort -u)
   for program in "${libraries[@]}"; do install -D "$program" "$base$program"; done
-  ! command -v dpkg-query >/dev/null || copy_copyrights "$base" "${programs[@]}" "${libraries[@]}"
+  if command -v dpkg-query >/dev/null; then
+    copy_copyrights "$base" "${programs[@]}" "${libraries[@]}"
+  else
+    say "do not pass the image on: without dpkg-query, it lacks the licenses of its C library and programs"
+  fi
   mkdir -p "$base"/{etc/quorate,tmp,var/lib/quorate,run/quorate}
   printf '%s\n' 'root:x:0:0::/:/bin/sh' 'quorate:x:65532:65532::/var/lib/quorate:/bin/sh' >"$base/etc/passwd"
   printf '%s\n' 'root:x:0:' 'quorate:x:65532:' >"$base/etc/group"

@@ -17,6 +17,10 @@ try_image() {
   on_bot sudo podman run --detach --name quorate --network=host --cap-drop=all \
     --volume /etc/quorate:/etc/quorate:ro --volume quorate:/var/lib/quorate localhost/quorate
   expect_a_working_bot sudo podman exec quorate quorate
+  mkdir "$work/image"
+  on_bot sudo podman export quorate | tar --extract --directory="$work/image"
+  expect_licenses "$work/image/usr"
+  expect_system_licenses "$work/image"
   on_bot sudo podman exec --env QUORATE_JAVA_OPTIONS=-Xshare:on quorate quorate version
   on_bot sudo podman stop --time 30 quorate
   expect "$(on_bot sudo podman wait quorate)" '^0$'

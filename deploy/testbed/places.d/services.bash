@@ -32,6 +32,7 @@ try_rpm() {
   expect "$(rpm --checksig "$bot_root/root/quorate.rpm")" 'digests OK'
   expect "$(on_bot sudo rpm --install --nodeps /root/quorate.rpm)" 'sudo quorate init'
   on_bot sudo rpm --verify --nodeps quorate
+  expect_licenses "$bot_root/usr"
   on_bot QUORATE_JAVA_OPTIONS=-Xshare:on quorate version
   configure_service
   on_bot sudo systemctl enable --now quorate
@@ -53,6 +54,7 @@ try_tarball() {
   there="'/home/core/my tools/quorate-$(property revision)'"
   fresh_hosts --flavor kubespray
   on_bot "chmod 755 . && mkdir 'my tools' && sudo tar -xzC 'my tools'" <"$packages/quorate-$(property revision)-linux-$(architecture).tar.gz"
+  expect_licenses "$bot_root/home/core/my tools/quorate-$(property revision)"
   on_bot "QUORATE_JAVA_OPTIONS=-Xshare:on $there/bin/quorate version"
   on_bot "cd $there && sudo systemd-sysusers \"\$PWD/lib/sysusers.d/quorate.conf\" && sudo systemctl link \"\$PWD/lib/quorate/quorate.service\""
   configure_service
