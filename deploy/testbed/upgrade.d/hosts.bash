@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/upgrade and story.bash share these variables
-# dpkg replaces the package of a bot that repairs hosts: twice during a stopped `restore keys`, and then during a
-# halted recovery. The answers must keep their fields of --json.
+# dpkg replaces the package of a bot that repairs hosts: during a waiting `revert keys`, twice during a stopped
+# `restore keys`, and then during a halted recovery and its incident. The answers must keep their fields of --json.
 
 # shellcheck source=deploy/testbed/first-run.d/bot-host.bash
 source "$root/deploy/testbed/first-run.d/bot-host.bash"
@@ -20,6 +20,11 @@ play_upgrade() {
   prepare_bot_host earlier.deb this.deb
   install_earlier
 
+  request_a_revert
+  upgrade
+  approve_the_revert
+
+  go_back
   stop_a_restore /aborted/
   upgrade
   abort_after_changes
@@ -31,9 +36,11 @@ play_upgrade() {
   resume_the_restore
 
   go_back
+  listen_to_room earlier
   halt_a_recovery
   list_fields >"$work/earlier.fields"
   upgrade
+  listen_to_room this
   list_fields >"$work/this.fields"
   compare_fields
   finish_the_recovery
@@ -107,6 +114,57 @@ go_back() {
   await is_ready "$(dpkg-deb --field "$earlier" Version)"
 }
 
+# ---- A waiting `revert keys`
+
+put_key() { ctl put "$prefix$1" "$2" >/dev/null; } # NAME VALUE
+
+delete_key() { ctl del "$prefix$1" >/dev/null; } # NAME
+
+print_object() { printf '{"apiVersion":"v1","kind":"%s","metadata":{"uid":"%s"},"spec":{%s}}' "$@"; } # KIND UID SPEC
+
+# The earlier values come from a snapshot, because the load compacts every few seconds.
+request_a_revert() {
+  local key claim=persistentvolumeclaims/shop/data
+  prefix=/reverted/
+  for key in deleted late overwritten untouched; do put_key "$key" right; done
+  put_key "$claim" "$(print_object PersistentVolumeClaim old '"volumeName":"old"')"
+  put_key persistentvolumes/old "$(print_object PersistentVolume disk \
+    '"claimRef":{"namespace":"shop","name":"data","uid":"old"},"persistentVolumeReclaimPolicy":"Delete"')"
+  put_key secrets/shop/login "$(print_object Secret old '')"
+  run_plan 'save snapshot'
+
+  for key in deleted "$claim" persistentvolumes/old secrets/shop/login; do delete_key "$key"; done
+  for key in created late overwritten; do put_key "$key" wrong; done
+  put_key "$claim" "$(print_object PersistentVolumeClaim new '"volumeName":"new"')"
+  ctl put /reverted-not kept >/dev/null
+  request_plan "revert keys $prefix from latest"
+  put_key late newer
+  # The card of 0.7.0 counts the claim and its volume, so only the run can leave them out.
+  [[ $(dpkg-deb --field "$earlier" Version) != 0.7.0 ]] || expect "$card" 'Revert 7 keys'
+  list_keys >"$work/unreverted"
+}
+
+# The earlier claim would cost the live one its volume, and Kubernetes would erase a volume without its claim.
+approve_the_revert() {
+  expect_keys <"$work/unreverted"
+  approve_plan
+  expect_done
+  expect_keys <<KEYS
+${prefix}deleted right 1
+${prefix}late newer 3
+${prefix}overwritten right 3
+${prefix}persistentvolumeclaims/shop/data $(print_object PersistentVolumeClaim new '"volumeName":"new"') 1
+${prefix}secrets/shop/login $(print_object Secret old '') 1
+${prefix}untouched right 1
+KEYS
+  expect "$(ctl get /reverted-not --print-value-only)" '^kept$'
+  expect "$answer" 'I reverted 4 keys\. I left 1 key alone'
+  expect "$card$answer" 'created again.*PersistentVolumeClaim \(1\)'
+  expect "$card$answer" 'erase their disks.*PersistentVolume \(1\)'
+  expect "$(record verify)" 'match'
+  tell "the plan $plan has reverted 4 keys, and left alone a newer value, a claim and a volume"
+}
+
 # ---- A stopped `restore keys`
 
 # Carol's client is already open when the keys begin to return, so her `stop` is on its way at once.
@@ -148,6 +206,9 @@ halt_a_recovery() {
   lab put survivor current >/dev/null
   lab break 3 lose-disk
   await_incident
+  await find_alarm earlier >/dev/null
+  # Without this, a slow machine would get a reminder, which looks like a second alarm.
+  say_as bob ack
   request_plan 'recover cluster from 10.0.1.1 because two disks died'
   approve_plan
   [[ $ended == needs-person ]] || wrong "the run is ${ended:-not running}, and has not halted: $answer"
@@ -157,10 +218,38 @@ halt_a_recovery() {
 
 finish_the_recovery() {
   expect_same_incident
+  await has_turn changed
   lab ssh 2 sudo touch /run/go
   follow_run bob "retry $plan"
   expect_done
   expect_incident_ended_by 'recover cluster (lab )?from 10\.0\.1\.1'
+  expect_all_clear_without_alarm
   expect "$(says bob '-c health')" 'lab is healthy: 3 of 3'
   expect_keys <"$work/restored"
+}
+
+# ---- The incident in the chat
+
+# Writes the room's lines to $work/RELEASE.room, from the start of the bot that runs now to its end.
+listen_to_room() { # RELEASE: earlier or this
+  # shellcheck disable=SC2016  # for Perl
+  local listener='$| = 1; $room = IO::Socket::UNIX->new(shift) or die $!; print $room "{}\n"; print while <$room>'
+  on_bot "sudo perl -MIO::Socket::UNIX -e '$listener' /run/quorate/chat.sock" >"$work/$1.room" </dev/null &
+}
+
+# Leaves out a gap in the change log, which the load can cause on a busy machine. The last line may be half written.
+list_turns() { # RELEASE STATE
+  jq -cR --arg state "$2" 'fromjson? | select(.kind == "incident" and .state == $state and (.text | test("change log .* gap") | not))' "$work/$1.room"
+}
+
+find_alarm() { list_turns "$1" begun | jq -r .incident | tail -n 1 | grep .; } # RELEASE
+
+# Succeeds if this release has continued the earlier one's last alarm in that way.
+has_turn() { list_turns this "$1" | jq -es --arg alarm "$(find_alarm earlier)" 'any(.incident == $alarm)' >/dev/null; } # STATE
+
+expect_all_clear_without_alarm() {
+  await has_turn over
+  ! find_alarm this >/dev/null || wrong "the upgrade has raised a second alarm: $(list_turns this begun)"
+  expect "$(list_turns this over | jq -r .text)" 'lab is healthy'
+  tell "the chat got an all-clear for the earlier release's alarm, and no second alarm"
 }
