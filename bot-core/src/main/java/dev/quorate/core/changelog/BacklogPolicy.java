@@ -24,7 +24,7 @@ final class BacklogPolicy {
     private static final Duration COSTLY_REQUEST_TIME = Duration.ofSeconds(3);
 
     /// Writes that would fill the backlog within this time are a flood. A timeline that began then would not last.
-    private static final Duration FLOOD_FILL_TIME = Duration.ofSeconds(4);
+    private static final Duration FLOOD_FILL_TIME = Duration.ofMillis(2500);
 
     private static final Duration MIN_RATE_WINDOW = Duration.ofSeconds(2);
 
@@ -108,7 +108,9 @@ final class BacklogPolicy {
 
     void noteNewTimeline(Duration now) {
         if (isGivenUp) {
-            restedAt = Collections.max(List.of(restedAt, now)).plus(MAX_PAUSE);
+            var usedUpAt = now.plus(MAX_PAUSE.multipliedBy(QUICK_GAPS - 1));
+            restedAt = Collections.min(List.of(Collections.max(List.of(restedAt, now)), usedUpAt))
+                    .plus(MAX_PAUSE);
             nextGapAt = Collections.max(
                     List.of(now.plus(MIN_GAP_INTERVAL), restedAt.minus(MAX_PAUSE.multipliedBy(QUICK_GAPS - 1))));
         }

@@ -478,4 +478,10 @@ public record ClusterState(
                 .map(EndpointView::endpoint)
                 .findFirst();
     }
+
+    /// Whether the cluster has a quorum, and lists no member at this address.
+    public boolean isKnownNonMember(Address host) {
+        return health() instanceof ClusterHealth.Clear clear
+                && clear.members().stream().noneMatch(member -> member.isAt(host));
+    }
 }

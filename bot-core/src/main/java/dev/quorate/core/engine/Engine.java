@@ -443,6 +443,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     @Override
     public void close() {
         shuttingDown.set(true);
+        rooms.queues().forEach(RunQueue::stopPolls);
         watch.close();
         threads.shutdownNow();
         try {

@@ -1,9 +1,9 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.HostNames;
 import dev.quorate.core.observe.access.RecentTimeouts;
@@ -13,23 +13,25 @@ import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.ForwardingHostReader;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Keeps observations from waiting for a silent host that is no member any more, such as one that a recovery was
-/// told is lost. Such a host stays in the configuration for a while, and must be noticed if it returns with its old
-/// data. So it is polled in the background, for as long as the cluster has a quorum without it and it shows no
-/// life.
-public final class RemovedHostPoller implements ClusterReader {
-    /// These polls may go on for weeks.
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+/// Keeps observations from waiting for a silent host that is no member, such as one that a recovery was told is
+/// lost. Such a host stays in the configuration for a while, and must be noticed if it returns with its old data. So
+/// it is polled in the background, for as long as the cluster has a quorum without it and it shows no life.
+public final class RemovedHostPoller {
+    /// These polls may go on for weeks. A return is noticed this much later at most.
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    /// An endpoint that fails sooner, as with an unknown name, delays nobody.
+    /// A read that fails sooner, as with an unknown name, delays nobody.
     private static final Duration MIN_WAIT = Duration.ofMillis(500);
 
     private final ClusterReader cluster;
     private final AbsentHostPoller polls;
-    private List<Address> polled = List.of();
+    private final Set<Address> polled = new HashSet<>();
     private boolean isClosed;
 
     public RemovedHostPoller(ClusterReader cluster, Clock clock) {
@@ -37,39 +39,54 @@ public final class RemovedHostPoller implements ClusterReader {
         polls = new AbsentHostPoller(cluster, clock, POLL_INTERVAL);
     }
 
-    @Override
-    public synchronized void noteObservation(ClusterState seen) {
-        var removed = listSilentNonMembers(seen);
-        if (!polls.areAllDead() || !listAddresses(removed.stream()).containsAll(polled)) {
+    /// Returns a reader that takes the results of the polls. At the first sign of life, all its reads are direct.
+    public ClusterReader reader() {
+        return new NotingReader(() -> polls.areAllDead() ? polls : cluster);
+    }
+
+    /// Returns a reader for a run that depends on the silence of hosts, and needs fresher results.
+    public ClusterReader directReader() {
+        return new NotingReader(() -> cluster);
+    }
+
+    private synchronized void updatePolls(ClusterState seen) {
+        if (!polls.areAllDead() || !polled.stream().allMatch(host -> isSilentNonMember(host, seen))) {
             // This observation may have the last result of a poll, so only the next one starts new polls.
             stopPolling();
         } else if (!isClosed) {
-            polled = listAddresses(removed.stream()
-                    .filter(view -> polled.contains(view.endpoint().address())
-                            || view.evidence().took().compareTo(MIN_WAIT) >= 0));
-            polls.startPolling(polled, seen);
+            listAwaitedInVain(seen)
+                    .filter(host -> isSilentNonMember(host, seen))
+                    .forEach(polled::add);
+            polls.startPolling(List.copyOf(polled), seen);
         }
+    }
+
+    private static Stream<Address> listAwaitedInVain(ClusterState seen) {
+        return Stream.concat(
+                seen.endpoints().stream()
+                        .filter(view -> TimeoutPolicy.isDeadEndpoint(view) && tookLong(view.evidence()))
+                        .map(view -> view.endpoint().address()),
+                seen.hosts().stream()
+                        .filter(view -> TimeoutPolicy.isUnreachable(view) && tookLong(view.evidence()))
+                        .map(HostView::address));
+    }
+
+    private static boolean tookLong(Evidence read) {
+        return read.took().compareTo(MIN_WAIT) >= 0;
     }
 
     /// The pods of a StatefulSet come back under their names, and Kubernetes tells at once which are gone.
-    private List<EndpointView> listSilentNonMembers(ClusterState seen) {
-        if (inventory().isStatefulSet() || !(seen.health() instanceof ClusterHealth.Clear health)) {
-            return List.of();
-        }
-        return seen.endpoints().stream()
-                .filter(TimeoutPolicy::isDeadEndpoint)
-                .filter(view -> health.members().stream()
-                        .noneMatch(member -> member.isAt(view.endpoint().address())))
-                .toList();
-    }
-
-    private static List<Address> listAddresses(Stream<EndpointView> views) {
-        return views.map(view -> view.endpoint().address()).toList();
+    private boolean isSilentNonMember(Address host, ClusterState seen) {
+        return !cluster.inventory().isStatefulSet()
+                && seen.isKnownNonMember(host)
+                && seen.endpoints().stream()
+                        .filter(view -> view.endpoint().address().equals(host))
+                        .allMatch(TimeoutPolicy::isDeadEndpoint);
     }
 
     private void stopPolling() {
         polls.stopPolling();
-        polled = List.of();
+        polled.clear();
     }
 
     public synchronized void close() {
@@ -77,28 +94,36 @@ public final class RemovedHostPoller implements ClusterReader {
         stopPolling();
     }
 
-    /// At the first sign of life, all reads are direct again.
-    private ClusterReader chooseReader() {
-        return polls.areAllDead() ? polls : cluster;
-    }
+    private final class NotingReader implements ClusterReader {
+        private final Supplier<ClusterReader> source;
 
-    @Override
-    public HostNames names() {
-        return cluster.names();
-    }
+        NotingReader(Supplier<ClusterReader> source) {
+            this.source = source;
+        }
 
-    @Override
-    public RecentTimeouts silences() {
-        return cluster.silences();
-    }
+        @Override
+        public void noteObservation(ClusterState seen) {
+            updatePolls(seen);
+        }
 
-    @Override
-    public EtcdReader etcd() {
-        return (ForwardingEtcdReader) () -> chooseReader().etcd();
-    }
+        @Override
+        public HostNames names() {
+            return cluster.names();
+        }
 
-    @Override
-    public HostReader hosts() {
-        return (ForwardingHostReader) () -> chooseReader().hosts();
+        @Override
+        public RecentTimeouts silences() {
+            return cluster.silences();
+        }
+
+        @Override
+        public EtcdReader etcd() {
+            return (ForwardingEtcdReader) () -> source.get().etcd();
+        }
+
+        @Override
+        public HostReader hosts() {
+            return (ForwardingHostReader) () -> source.get().hosts();
+        }
     }
 }

@@ -349,5 +349,7 @@ final class RunObserver implements AutoCloseable {
     @Override
     public void close() {
         absent.stopPolling();
+        // Only this state has both the new member list and the silence of the hosts that were lost.
+        latest.ifPresent(absent::noteObservation);
     }
 }

@@ -38,7 +38,8 @@ public final class RunQueue {
 
     private final MemberListCache memberCache;
     private final ClusterPorts ports;
-    private final RemovedHostPoller cluster;
+    private final RemovedHostPoller removedHosts;
+    private final ClusterReader cluster;
     private final RunContext context;
     private final Clock clock;
     private volatile Optional<Thread> runnerThread = Optional.empty();
@@ -53,8 +54,9 @@ public final class RunQueue {
         var reader = ports.reader();
         memberCache = new MemberListCache(reader.etcd());
         this.ports = ports;
-        this.cluster = new RemovedHostPoller(
+        removedHosts = new RemovedHostPoller(
                 new ReadOnlyCluster(reader.names(), memberCache, reader.hosts()), context.clock());
+        this.cluster = removedHosts.reader();
         this.context = context;
         this.clock = context.clock();
         this.lastStartAt = clock.elapsed();
@@ -172,7 +174,7 @@ public final class RunQueue {
 
     /// Ends the polls that no run has taken over.
     public synchronized void stopPolls() {
-        cluster.close();
+        removedHosts.close();
         stopEarlyPolls();
     }
 
@@ -188,7 +190,7 @@ public final class RunQueue {
                 || !earlyPolls.get().lostHosts().equals(lostHosts)
                 || !earlyPolls.get().poller().areAllDead()) {
             stopEarlyPolls();
-            return new AbsentHostPoller(cluster, clock);
+            return new AbsentHostPoller(lostHosts.isEmpty() ? cluster : removedHosts.directReader(), clock);
         }
         var poller = earlyPolls.get().poller();
         earlyPolls = Optional.empty();

@@ -14,6 +14,7 @@ import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.RemovedHostPoller;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -52,7 +53,9 @@ final class LostHostObservationTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, time);
     private final BlockingPorts ports = new BlockingPorts();
     private final ReadOnlyCluster clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of()), ports, ports);
-    private final AbsentHostPoller poller = new AbsentHostPoller(clusterPorts, new PretendedRealTime(time));
+    private AbsentHostPoller poller = new AbsentHostPoller(clusterPorts, new PretendedRealTime(time));
+
+    private final RemovedHostPoller removedHosts = new RemovedHostPoller(clusterPorts, new PretendedRealTime(time));
 
     @Test
     void after_the_first_look_no_ordinary_one_waits_for_a_lost_host() throws Exception {
@@ -172,7 +175,7 @@ final class LostHostObservationTest {
                 .isInstanceOf(EndpointView.Silent.class);
         assertThat(ports.waitedFor).hasValue(0);
 
-        reader.close();
+        removedHosts.close();
         new Observer(time).observe(reader, Purpose.DECISION);
         Await.until("no poll is left", () -> ports.blocked.get() == 0);
     }
@@ -208,15 +211,41 @@ final class LostHostObservationTest {
         assertThat(isBack(new Observer(time).observe(reader, Purpose.DECISION))).isTrue();
     }
 
-    private RemovedHostPoller afterRemoval() throws InterruptedException {
+    @Test
+    void a_recovery_does_not_rely_on_the_polls_of_a_removed_host() throws Exception {
+        afterRemoval();
+        cluster.powerOn(3);
+
+        var seen = new Observer(time).observe(removedHosts.directReader(), Purpose.DECISION);
+        assertThat(seen.facts(LOST)).isPresent();
+    }
+
+    @Test
+    void the_first_observation_after_a_recovery_does_not_wait_for_its_lost_host() throws Exception {
+        poller = new AbsentHostPoller(removedHosts.directReader(), new PretendedRealTime(time));
+        try (var runObserver = afterFirstLook(Risk.DISASTER)) {
+            cluster.revive(2);
+            removeLostMember();
+            runObserver.observeAgain();
+        }
+
+        new Observer(time).observe(removedHosts.reader(), Purpose.DECISION);
+        assertThat(ports.waitedFor).hasValue(0);
+    }
+
+    private void removeLostMember() {
         var via = cluster.inventory(List.of()).endpoints().getFirst();
         cluster.call(new EtcdCall.Remove(cluster.memberOn(3)), via, Await.DEADLINE);
+    }
+
+    private ClusterReader afterRemoval() throws InterruptedException {
+        removeLostMember();
         return afterPowerOff();
     }
 
-    private RemovedHostPoller afterPowerOff() throws InterruptedException {
+    private ClusterReader afterPowerOff() throws InterruptedException {
         cluster.powerOff(3);
-        var reader = new RemovedHostPoller(clusterPorts, new PretendedRealTime(time));
+        var reader = removedHosts.reader();
         new Observer(time).observe(reader, Purpose.DECISION);
         ports.waitedFor.set(0);
         return reader;

@@ -296,7 +296,7 @@ public final class EndpointPoller {
         var read = new ConcurrentHashMap<Url, Vitals>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.invokeAll(polled.endpoints().stream()
-                    .filter(EndpointPoller::mayHaveMetrics)
+                    .filter(view -> mayHaveMetrics(view, polled))
                     .map(view -> Executors.callable(() -> {
                         read.put(view.endpoint(), readVitals(view.endpoint(), ports));
                     }))
@@ -305,10 +305,12 @@ public final class EndpointPoller {
         return read;
     }
 
-    private static boolean mayHaveMetrics(EndpointView view) {
+    private static boolean mayHaveMetrics(EndpointView view, ClusterState polled) {
         return switch (view) {
             case EndpointView.Answered answered -> answered.status().version().generation() != Generation.V2;
-            case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
+            case EndpointView.Silent silent ->
+                silent.kind() == EndpointView.Silence.TIMEOUT
+                        && !polled.isKnownNonMember(silent.endpoint().address());
         };
     }
 
