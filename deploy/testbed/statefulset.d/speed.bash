@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
 # Repairs by a script of the same kubectl commands as the bot's, which saves and compares nothing.
 
-speed_rounds=5
+speed_rounds=3
 
 story_plan_speed() {
   local round started
