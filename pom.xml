@@ -31,12 +31,12 @@
 
   <properties>
     <!-- The version of Quorate, for every module and every package. -->
-    <revision>0.7.0</revision>
+    <revision>0.8.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
-    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
 
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
