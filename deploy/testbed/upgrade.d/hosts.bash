@@ -15,7 +15,8 @@ play_upgrade() {
   "$root/deploy/packaging/package" >/dev/null
   cp "$earlier" "$work/earlier.deb"
   cp "$root/deploy/target/packages/quorate_$(property revision)_$(architecture).deb" "$work/this.deb"
-  programs=$(dirname "$("$root/deploy/tools/etcd-binary" etcdctl)")
+  programs=$("$root/deploy/tools/etcd-binary" etcdctl) || stop 2 "run 'deploy/tools/etcd-binary etcdctl' once outside the lab apart."
+  programs=${programs%/*}
   boot_lab 5 --spare 2 --flavor kubespray --auth --load
   prepare_bot_host earlier.deb this.deb
   install_earlier
