@@ -219,7 +219,6 @@ halt_a_recovery() {
 
 finish_the_recovery() {
   expect_same_incident
-  await has_turn changed
   lab ssh 2 sudo touch /run/go
   follow_run bob "retry $plan"
   expect_done
