@@ -140,9 +140,10 @@ public record KeyLoss(
     }
 
     /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or
-    /// one from whose later data it was restored, in one step or in several.
+    /// one from whose later data it was restored, by a plan or by hand, in one step or in several.
     static boolean isInHistoryOf(ClusterId cluster, ClusterId then, long revision, ClusterState seen) {
         return cluster.equals(then)
+                || seen.lineage().trail().continues(cluster, then)
                 || findRestoreSource(cluster, seen)
                         .filter(source -> revision <= source.revision())
                         .flatMap(source -> source.provenance().cluster())
@@ -220,11 +221,12 @@ public record KeyLoss(
     /// The sound snapshots that may be of this cluster's history, the newest first.
     private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterId cluster) {
         var restoredAt = findRestoreSource(cluster, seen).map(Snapshot::at).orElse(Instant.MIN);
+        var trail = seen.lineage().trail();
         return seen.catalog()
                 .undamaged()
                 .filter(one -> mayBeOfCluster(one, cluster)
                         || (!one.isOfAnotherTool()
-                                && !one.at().isAfter(restoredAt)
+                                && (!one.at().isAfter(restoredAt) || trail.isBeforeNewId(one.at()))
                                 && isInHistoryOf(
                                         cluster, one.provenance().cluster().orElseThrow(), one.revision(), seen)))
                 .filter(one -> !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));

@@ -26,7 +26,9 @@ record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, Li
 
     DataTrail trail() {
         var last = newIds.reversed().stream().findFirst();
-        return new DataTrail(folders, gap, last.map(one -> new DataTrail.Gap(one.lastSeen(), one.at())));
+        var predecessors = new HashMap<ClusterId, ClusterId>();
+        newIds.forEach(one -> predecessors.put(one.after(), one.before()));
+        return new DataTrail(folders, gap, last.map(one -> new DataTrail.Gap(one.lastSeen(), one.at())), predecessors);
     }
 
     static StoredTrail parse(String text) {

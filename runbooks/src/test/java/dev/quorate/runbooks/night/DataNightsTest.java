@@ -100,6 +100,14 @@ class DataNightsTest {
                 new Accident(List.of(Step.WRITE), Kind.DISKS_LOST, List.of(), Repair.RESTORE_BY_HAND));
     }
 
+    @Test
+    void the_snapshots_from_before_a_restore_by_hand_show_a_later_deletion() {
+        var verdict = DataOperator.play(DataNight.draw(1040305076));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+        assertThat(verdict.events()).contains("ran: restore keys, done");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"LARGE_TRANSACTIONS", "QUEUE", "REVERTED_IMPORT", "PURGE"})
     void ordinary_work_calls_nobody_and_the_disk_that_dies_later_loses_none_of_it(Step work) {
