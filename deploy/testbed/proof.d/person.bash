@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Simulates a tired operator after a disaster, who asks the obvious questions,
-# does whatever the answers suggest, and approves every plan.
+# does whatever the answers suggest, and approves every plan but an unadvised replacement that would cost writes.
 
 # More than any repair should take.
 most_words=20
@@ -37,7 +37,10 @@ person_repairs() {
           ;;
       esac
       ask "$command"
-      if [[ $kind == plan ]]; then
+      if [[ $kind == plan ]] && is_costly_own_idea "$command"; then
+        say_as alice "withdraw $plan"
+        ask diagnose
+      elif [[ $kind == plan ]]; then
         approve
         after_run
         break
@@ -52,6 +55,11 @@ person_repairs() {
 ask() {
   ask_and_judge "$1"
   take_offers
+}
+
+# The verdict accepts no loss by a replacement, so that it finds the advice that leads to one.
+is_costly_own_idea() { # COMMAND
+  [[ $1 == 'replace '* && "${offers[*]}" != *"${1% because *}"* && $(remarks) == *'will be missing from the cluster'* ]]
 }
 
 after_run() {
