@@ -59,7 +59,7 @@ ask() {
 
 # The verdict accepts no loss by a replacement, so that it finds the advice that leads to one.
 is_costly_own_idea() { # COMMAND
-  [[ $1 == 'replace '* && "${offers[*]}" != *"${1% because *}"* && $(remarks) == *'will be missing from the cluster'* ]]
+  read_card && [[ $1 == 'replace '* && "${offers[*]}" != *"${1% because *}"* && $(remarks) == *'will be missing from the cluster'* ]]
 }
 
 after_run() {
