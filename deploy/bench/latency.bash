@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034  # story.bash reads `wait_seconds`
 # Puts a delay between this machine and the lab's hosts, but none among the hosts. It needs no netem in the kernel.
 
 need_wirefilter() {

@@ -34,10 +34,14 @@ unpack_conda() { # SUBDIR/FILE SHA256 FOLDER [MEMBER...]
   local url=${QUORATE_CONDA_MIRROR:-https://conda.anaconda.org/conda-forge}/$1 archive=$3/${1##*/}
   mkdir -p "$3"
   download_file "$url" "$archive" || download_failed "$url cannot be downloaded. $(download_advice)"
-  echo "$2  $archive" | sha256sum --check --status || download_failed "$url does not have the checksum $2, so nothing of it is used."
+  require_checksum "$url" "$archive" "$2"
   tar_in "$archive" | tar --extract --no-same-owner --directory="$3" "${@:4}" \
     || download_failed "$url cannot be unpacked; is the disk full, or zstd missing?"
   rm -f "$archive" "$archive.tar.zst"
+}
+
+require_checksum() { # URL FILE SHA256
+  echo "$3  $2" | sha256sum --check --status || download_failed "$1 does not have the checksum $3, so nothing of it is used."
 }
 
 # Older packages are plain tar files.

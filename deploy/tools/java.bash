@@ -1,11 +1,12 @@
 # shellcheck shell=bash
-# Provides a JDK 25 and Maven: the machine's own, or pinned builds in the user's cache. Sourced by prepare.bash.
+# Provides a JDK 25 and Maven 3.10: the machine's own, or pinned builds in the user's cache. Sourced by prepare.bash.
 
 # shellcheck source=deploy/tools/download.bash
 source "$root/deploy/tools/download.bash"
-download_failed() { stop 2 "$1 Or install a JDK 25 and Maven yourself, and set JAVA_HOME."; }
+download_failed() { stop 2 "$1 Or install a JDK 25 and Maven 3.10 yourself, and set JAVA_HOME."; }
 
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/quorate
+maven_version=3.10.3
 
 # Sets `jdk`.
 have_java() {
@@ -41,10 +42,30 @@ need_tools() {
     have_java || stop 2 "a JDK 25 is needed, and I fetch one for Linux on amd64 only: install one (adoptium.net) and set JAVA_HOME."
   fi
   export JAVA_HOME=$jdk
-  if ! command -v mvn >/dev/null; then
-    fetch_tool maven-3.9.16 maven-3.9.16-ha770c72_0.conda 47251ad1bf1dd44ecc72f088ef12423af355eea717f92236708608b5809b3c61 opt/maven
-    PATH=$tools/maven-3.9.16/bin:$PATH
+  if ! have_maven; then
+    fetch_maven
+    PATH=$tools/apache-maven-$maven_version/bin:$PATH
   fi
+}
+
+# Starting Maven to ask for its version would take a second, so this goes by its jars. Debian's are named 3.x.
+have_maven() {
+  local found
+  found=$(command -v mvn) && ! compgen -G "$(dirname "$(realpath "$found")")/../lib/maven-core-3.?.*" >/dev/null
+}
+
+fetch_maven() {
+  local name=apache-maven-$maven_version
+  local url=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}/org/apache/maven/apache-maven/$maven_version/$name-bin.tar.gz
+  [[ ! -d $tools/$name ]] || return 0
+  say "fetching $name from Maven Central into $tools (once; nothing is installed system-wide)"
+  rm -rf "$tools/$name.part"
+  mkdir -p "$tools/$name.part"
+  download_file "$url" "$tools/$name.part/archive" || download_failed "$url cannot be downloaded. Set https_proxy, or MVNW_REPOURL to a mirror."
+  require_checksum "$url" "$tools/$name.part/archive" b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1
+  tar --extract --gzip --no-same-owner --file="$tools/$name.part/archive" --directory="$tools/$name.part"
+  mv -T "$tools/$name.part/$name" "$tools/$name"
+  rm -rf "$tools/$name.part"
 }
 
 # Runs Maven with the compiler in its own process, where it stays warm from module to module. Error Prone lives inside

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 )
 
 // As much as a large object of Kubernetes.
@@ -77,7 +78,7 @@ func put(keys *bbolt.Bucket, revision, created int64, value []byte) error {
 		Key: fmt.Appendf(nil, "fill/%08d", created), Value: value,
 		CreateRevision: created, ModRevision: revision, Version: 1 + revision - created,
 	}
-	stored, err := change.Marshal()
+	stored, err := proto.Marshal(&change)
 	if err != nil {
 		return err
 	}

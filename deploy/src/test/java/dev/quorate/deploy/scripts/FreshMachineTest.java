@@ -111,6 +111,15 @@ final class FreshMachineTest {
         assertThat(ended.said()).containsSubsequence("openjdk-25", "does not have the checksum");
     }
 
+    @Test
+    void a_maven_before_3_10_is_replaced_by_a_download_that_is_checked() throws IOException, InterruptedException {
+        Files.createFile(Files.createDirectories(temporary.resolve("lib")).resolve("maven-core-3.9.16.jar"));
+        checkout.program("bin/curl", "until [ $1 = --output ]; do shift; done; echo damaged >\"$2\"");
+        var ended = checkout.run("test");
+        assertThat(ended.code()).isEqualTo(2);
+        assertThat(ended.said()).containsSubsequence("apache-maven-3.10", "does not have the checksum");
+    }
+
     /// After such an su, dpkg would refuse to install anything, and debootstrap, nft and mkfs would not be found.
     @Test
     void after_su_without_a_dash_root_s_programs_are_found_all_the_same() throws IOException, InterruptedException {
