@@ -1,7 +1,5 @@
 package dev.quorate.host.ssh;
 
-import com.hierynomus.sshj.key.KeyAlgorithm;
-import com.hierynomus.sshj.key.KeyAlgorithms;
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,17 +13,13 @@ import net.schmizz.sshj.ConfigImpl;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.signature.SignatureRSA;
 
-/// Negotiates and checks the certificates of hosts. sshj's own check is replaced: it is skipped if the host chooses a
-/// Diffie-Hellman group exchange, and it takes a user's certificate for a host's.
+/// Negotiates and checks the certificates of hosts. sshj's own check is replaced, because it cannot fall back on a
+/// pinned key.
 final class HostCertificates {
-    /// sshj knows RSA certificates only with SHA-1, which OpenSSH has not offered since 8.8.
-    static final List<Factory.Named<KeyAlgorithm>> RSA_WITH_SHA_2 = List.of(
-            new KeyAlgorithms.Factory(
-                    "rsa-sha2-512-cert-v01@openssh.com", new SignatureRSA.FactoryRSASHA512(), KeyType.RSA_CERT),
-            new KeyAlgorithms.Factory(
-                    "rsa-sha2-256-cert-v01@openssh.com", new SignatureRSA.FactoryRSASHA256(), KeyType.RSA_CERT));
+    /// An RSA certificate has one type, but is negotiated under the name of its signature.
+    static final List<String> RSA_WITH_SHA_2 =
+            List.of("rsa-sha2-512-cert-v01@openssh.com", "rsa-sha2-256-cert-v01@openssh.com");
 
     private static final long HOST_TYPE = 2;
     private static final List<String> SHA_1 = List.of("ssh-rsa", "ssh-rsa-cert-v01@openssh.com");
@@ -35,10 +29,6 @@ final class HostCertificates {
 
     /// Every client with this configuration must verify its host with [PinnedHostKeys].
     static void configure(ConfigImpl config) {
-        var algorithms = new ArrayList<>(config.getKeyAlgorithms());
-        var names = Factory.Named.Util.getNames(algorithms);
-        algorithms.addAll(names.indexOf(KeyType.RSA_CERT.toString()), RSA_WITH_SHA_2);
-        config.setKeyAlgorithms(algorithms);
         config.setVerifyHostKeyCertificates(false);
     }
 

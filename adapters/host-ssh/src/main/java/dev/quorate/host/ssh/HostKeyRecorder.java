@@ -81,6 +81,11 @@ final class HostKeyRecorder {
         }
 
         @Override
+        public void putSharedSecret(Buffer.PlainBuffer buffer) {
+            exchange.putSharedSecret(buffer);
+        }
+
+        @Override
         public Digest getHash() {
             return exchange.getHash();
         }

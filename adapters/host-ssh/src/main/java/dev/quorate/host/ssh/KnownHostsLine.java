@@ -42,7 +42,7 @@ record KnownHostsLine(Kind kind, String hosts, String key, KnownHostEntry entry)
     /// Matches a lowercase name as OpenSSH does: patterns ignore letter case, and one with `!` only excludes.
     boolean appliesTo(String name) {
         if (hosts.startsWith("|")) {
-            return appliesInSshjTo(name);
+            return hashMatches(name);
         }
         var patterns = List.of(hosts.toLowerCase(Locale.ROOT).split(",", -1));
         return patterns.stream().anyMatch(pattern -> KeyType.CertUtils.matchPattern(name, pattern))
@@ -51,8 +51,30 @@ record KnownHostsLine(Kind kind, String hosts, String key, KnownHostEntry entry)
                         .noneMatch(pattern -> KeyType.CertUtils.matchPattern(name, pattern.substring(1)));
     }
 
-    /// In sshj, letter case matters, and a pattern with `!` includes all other hosts.
-    boolean appliesInSshjTo(String name) {
+    /// By the lax rules, letter case matters, and a pattern with `!` includes all other hosts.
+    boolean appliesLaxlyTo(String name) {
+        return hosts.startsWith("|")
+                ? hashMatches(name)
+                : Stream.of(hosts.split(",", -1))
+                        .anyMatch(pattern -> pattern.startsWith("!")
+                                ? !KeyType.CertUtils.matchPattern(name, pattern.substring(1))
+                                : KeyType.CertUtils.matchPattern(name, pattern));
+    }
+
+    /// By the lax rules, the line of an authority also pins that key as a host's own.
+    boolean acceptsLaxly(PublicKey presented) {
+        return switch (kind) {
+            case AUTHORITY ->
+                hasKey(
+                        presented instanceof Certificate<?> certificate
+                                ? certificate.getSignatureKey()
+                                : PinnedHostKeys.encodeKey(presented));
+            case HOST_KEY -> hasKey(PinnedHostKeys.encodeKey(presented));
+            case REVOKED -> false;
+        };
+    }
+
+    private boolean hashMatches(String name) {
         try {
             return entry.appliesTo(name);
         } catch (IOException e) {

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Buffer;
-import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts;
 
 /// The host keys that an operator pinned. No key is ever learned, and a host with another key is rejected. A host is
-/// trusted by OpenSSH's rules. One that passes only sshj's laxer rules is tolerated, and gets a [HostKeyWarning].
+/// trusted by OpenSSH's rules. One that passes only the lax rules of earlier releases is tolerated, so that an
+/// upgrade does not lock the bot out, and gets a [HostKeyWarning].
 final class PinnedHostKeys implements HostKeyVerifier {
     static final int DEFAULT_PORT = 22;
 
@@ -38,17 +38,14 @@ final class PinnedHostKeys implements HostKeyVerifier {
     private final HostKeyRecorder recorder;
     private final List<String> text;
     private final List<KnownHostsLine> lines;
-    private final OpenSSHKnownHosts sshjRules;
     private volatile Optional<Verdict> verdict = Optional.empty();
 
     PinnedHostKeys(String knownHosts, LoggerFactory logs, HostKeyRecorder recorder, Clock clock) throws IOException {
         this.clock = clock;
         this.recorder = recorder;
         text = knownHosts.lines().map(String::strip).toList();
-        sshjRules = new OpenSSHKnownHosts(new StringReader(knownHosts), logs);
-        lines = sshjRules.entries().stream().flatMap(KnownHostsLine::of).toList();
-        // A revoked key says nothing about which key the host should show.
-        linesOf(Kind.REVOKED).map(KnownHostsLine::entry).forEach(sshjRules.entries()::remove);
+        lines = new OpenSSHKnownHosts(new StringReader(knownHosts), logs)
+                .entries().stream().flatMap(KnownHostsLine::of).toList();
     }
 
     sealed interface Verdict {}
@@ -92,7 +89,10 @@ final class PinnedHostKeys implements HostKeyVerifier {
     @Override
     public List<String> findExistingAlgorithms(String host, int port) {
         var target = new Target(host, port);
-        var types = new ArrayList<>(sshjRules.findExistingAlgorithms(host, port));
+        var types = new ArrayList<>(listLaxLines(target)
+                .flatMap(KnownHostsLine::keyTypes)
+                .map(KeyType::toString)
+                .toList());
         for (var name : List.of(target.name(), target.nameWithoutPort())) {
             if (types.isEmpty()) {
                 lines.stream()
@@ -105,7 +105,7 @@ final class PinnedHostKeys implements HostKeyVerifier {
             types.addAll(RSA_SIGNATURES);
         }
         if (types.contains(KeyType.RSA_CERT.toString())) {
-            types.addAll(Factory.Named.Util.getNames(HostCertificates.RSA_WITH_SHA_2));
+            types.addAll(HostCertificates.RSA_WITH_SHA_2);
         }
         return types;
     }
@@ -123,14 +123,14 @@ final class PinnedHostKeys implements HostKeyVerifier {
     /// A revocation counts regardless of other lines and of their order, and one without a port counts for all ports.
     private Verdict judge(Target target, PublicKey key) {
         if (linesOf(Kind.REVOKED)
-                .filter(line -> line.appliesInSshjTo(target.name()) || line.appliesInSshjTo(target.nameWithoutPort()))
+                .filter(line -> line.appliesLaxlyTo(target.name()) || line.appliesLaxlyTo(target.nameWithoutPort()))
                 .anyMatch(line -> line.hasPartOf(key))) {
             return rejectRevoked(key);
         }
         if (linesOf(Kind.REVOKED)
                 .filter(target::isNamedIn)
                 .anyMatch(line -> line.hasPartOf(key) || line.hasCertificateOf(plainKeyOf(key)))) {
-            return passesSshjRules(target, key)
+            return passesLaxRules(target, key)
                     ? target.tolerate(
                             "a `@revoked` line of the known-hosts file covers its host key " + describeKey(key),
                             "give the host a new key (`ssh-keygen -A` creates missing keys), and sign it or add it to"
@@ -143,7 +143,7 @@ final class PinnedHostKeys implements HostKeyVerifier {
         if (isPinned(target, key)) {
             return new Trusted();
         }
-        return passesSshjRules(target, key) ? tolerateLine(target, key) : rejectKey(target, key);
+        return passesLaxRules(target, key) ? tolerateLine(target, key) : rejectKey(target, key);
     }
 
     /// If the certificate does not identify the host, the key inside it still can.
@@ -154,8 +154,8 @@ final class PinnedHostKeys implements HostKeyVerifier {
         }
         var hasAuthority = linesOf(Kind.AUTHORITY)
                 .anyMatch(line -> target.isNamedIn(line) && line.hasKey(certificate.getSignatureKey()));
-        var isKnownToSshj = sshjRules.verify(target.host(), target.port(), certificate);
-        if (!hasAuthority && !isKnownToSshj) {
+        var isKnownLaxly = hasLaxLine(target, certificate);
+        if (!hasAuthority && !isKnownLaxly) {
             return rejectKey(target, certificate);
         }
         var problem = findProblem(target, certificate);
@@ -171,7 +171,7 @@ final class PinnedHostKeys implements HostKeyVerifier {
             return hasAuthority ? new Trusted() : tolerateLine(target, certificate);
         }
         var cure = HostCertificates.describeSigning(certificate, target.host());
-        return isKnownToSshj && HostCertificates.acceptsName(certificate, target.host())
+        return isKnownLaxly && HostCertificates.acceptsName(certificate, target.host())
                 ? target.tolerate(weakness.get(), cure)
                 : new Rejection(weakness.get(), "OpenSSH refuses it too, so " + cure + ".");
     }
@@ -185,11 +185,19 @@ final class PinnedHostKeys implements HostKeyVerifier {
         return linesOf(Kind.HOST_KEY).anyMatch(line -> line.hasKey(encoded) && line.appliesTo(name));
     }
 
-    private boolean passesSshjRules(Target target, PublicKey key) {
-        return sshjRules.verify(target.host(), target.port(), key)
+    private boolean passesLaxRules(Target target, PublicKey key) {
+        return hasLaxLine(target, key)
                 && (!(key instanceof Certificate<?> certificate)
                         || (HostCertificates.acceptsName(certificate, target.host())
                                 && findProblem(target, certificate).isEmpty()));
+    }
+
+    private boolean hasLaxLine(Target target, PublicKey key) {
+        return listLaxLines(target).anyMatch(line -> line.acceptsLaxly(key));
+    }
+
+    private Stream<KnownHostsLine> listLaxLines(Target target) {
+        return lines.stream().filter(line -> line.appliesLaxlyTo(target.name()));
     }
 
     private Optional<String> findProblem(Target target, Certificate<?> certificate) {

@@ -26,6 +26,7 @@ import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.SecurityProfile;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.userauth.UserAuthException;
 import org.slf4j.Logger;
@@ -65,7 +66,9 @@ final class SshDialer {
     private final Set<String> loggedProblems = ConcurrentHashMap.newKeySet();
     private final Map<SshSettings.Login, HostKeyWarning> warnings = new ConcurrentHashMap<>();
     private final HostKeyRecorder recorder = new HostKeyRecorder();
-    private final DefaultConfig config = new DefaultConfig();
+
+    /// The hosts of etcd 2 can have an sshd that knows none of the default algorithms.
+    private final DefaultConfig config = new DefaultConfig(SecurityProfile.LEGACY);
 
     SshDialer(Clock clock) {
         this.clock = clock;

@@ -255,7 +255,8 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
         if (status == 429) {
             return new Result.Later<>(parseRetryAfter(retryAfter));
         }
-        return status >= 500
+        // The SDK also fails on an empty answer, which does not tell whether Slack has acted.
+        return status >= 500 || status / 100 == 2
                 ? new Result.Unknown<>(name + ": HTTP " + status)
                 : SlackErrors.toResult("http_" + status, name, this::isSlackAnswering);
     }

@@ -216,7 +216,10 @@ final class SlackDirectoryTest {
             for (var fault : faults) {
                 clock.advance(Duration.ofMinutes(2));
                 fault.accept(3);
-                assertThat(doubt()).as(method).map(Refusal::code).contains(RefusalCode.CHAT_UNAVAILABLE);
+                assertThat(doubt())
+                        .map(Refusal::code)
+                        .as("%s with fault %d", method, faults.indexOf(fault))
+                        .contains(RefusalCode.CHAT_UNAVAILABLE);
                 fault.accept(2);
                 assertThat(doubt()).as(method).isEmpty();
             }
