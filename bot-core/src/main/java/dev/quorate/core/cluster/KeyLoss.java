@@ -175,7 +175,8 @@ public record KeyLoss(
                     || (neverReturned && before.isMostlyGoneAt(now) && isLost(before, after, seen))) {
                 var earlier = findNewestOfOneHistory(counts.subList(at + 1, counts.size()));
                 var hadLasted = earlier.isEmpty() || earlier.get().isHalvedAt(now);
-                var isAbrupt = hadLasted && before.permanent().isPresent() && !wentOneByOne(before, after, seen);
+                var isAbrupt = wentInBulk(before, after, seen)
+                        || (hadLasted && before.permanent().isPresent() && !wentOneByOne(before, after, seen));
                 return isLost(before, after, seen)
                         ? findSuspectPart(
                                         new KeyFall(counted.get(at).keyCount().orElseThrow(), after),
@@ -191,10 +192,13 @@ public record KeyLoss(
 
     /// Two counts cannot tell a deletion in bulk among many other writes. The change log can.
     private static boolean isLost(KeyCount before, KeyCount after, ClusterState seen) {
-        return before.isLostAt(after)
-                || (before.isMostlyGoneAt(after)
-                        && before.permanent().isPresent()
-                        && listLoggedInBulk(before, after, seen).anyMatch(one -> 2 * one.keys() > before.keys()));
+        return before.isLostAt(after) || (before.isMostlyGoneAt(after) && wentInBulk(before, after, seen));
+    }
+
+    /// Whether the change log shows that most keys went at once.
+    private static boolean wentInBulk(KeyCount before, KeyCount after, ClusterState seen) {
+        return before.permanent().isPresent()
+                && listLoggedInBulk(before, after, seen).anyMatch(one -> 2 * one.keys() > before.keys());
     }
 
     /// Whether the change log has all revisions between the two counts, and no deletion in bulk among them.

@@ -108,6 +108,13 @@ class DataNightsTest {
         assertThat(verdict.events()).contains("ran: restore keys, done");
     }
 
+    @Test
+    void a_logged_deletion_in_bulk_is_an_accident_also_soon_after_an_earlier_one() {
+        var verdict = DataOperator.play(DataNight.draw(1040360057));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"LARGE_TRANSACTIONS", "QUEUE", "REVERTED_IMPORT", "PURGE"})
     void ordinary_work_calls_nobody_and_the_disk_that_dies_later_loses_none_of_it(Step work) {
