@@ -93,10 +93,13 @@ make_faults() {
   ! has reboot || reboot_is_due=yes
 }
 
+list_some_serving_members() { serving_members | grep .; }
+
 end_fault() { # FAULT; fails if there is none, or if it cannot be ended now
   local through=${lasting[$1]:-}
   [[ -n $through ]] || return 1
-  [[ $1 != alarm-* ]] || through=$(serving_members)
+  # A slow member takes the quorum away for some seconds.
+  [[ $1 != alarm-* ]] || through=$(await_at_most 6 list_some_serving_members || true)
   [[ -n $through ]] && act heal "${through%% *}" "$1" || return
   unset "lasting[$1]"
 }
