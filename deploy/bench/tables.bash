@@ -45,7 +45,7 @@ compare_row() { compare "$1" "$(cell "$2" 2)" "$(cell "$2" 1)"; } # TITLE ROW
 print_repairs() {
   local scripted release took
   heading Repair Quorate 'By hand' Ratio Command
-  measure 'bench/speed 3 --markdown' "${earlier[@]}"
+  measure 'bench/speed 5 --markdown' "${earlier[@]}"
   scripted=$(cell scripted 1)
   compare "A wiped member, against the plan's own commands" "$(cell quorate 1)" "$scripted"
   while read -r release took; do
