@@ -14,7 +14,7 @@ import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
 
-/// Negotiates and checks the certificates of hosts. sshj's own check is replaced, because it cannot fall back on a
+/// Checks the certificates of hosts. sshj's own check is replaced, because it cannot fall back on a
 /// pinned key.
 final class HostCertificates {
     /// An RSA certificate has one type, but is negotiated under the name of its signature.

@@ -67,7 +67,7 @@ final class SshDialer {
     private final Map<SshSettings.Login, HostKeyWarning> warnings = new ConcurrentHashMap<>();
     private final HostKeyRecorder recorder = new HostKeyRecorder();
 
-    /// The hosts of etcd 2 can have an sshd that knows none of the default algorithms.
+    /// The default profile lacks algorithms, such as `ssh-rsa`, on which the login to an old host may depend.
     private final DefaultConfig config = new DefaultConfig(SecurityProfile.LEGACY);
 
     SshDialer(Clock clock) {

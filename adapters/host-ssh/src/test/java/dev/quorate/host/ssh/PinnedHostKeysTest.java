@@ -138,7 +138,7 @@ final class PinnedHostKeysTest {
         assertThat(look()).isInstanceOf(HostView.Reached.class);
     }
 
-    /// sshj itself checks no certificate after a group exchange.
+    /// Each exchange carries the certificate in a message of its own kind.
     @ParameterizedTest
     @ValueSource(strings = {"ecdh-sha2-nistp256", "diffie-hellman-group-exchange-sha256"})
     void a_wrong_host_certificate_is_refused_under_every_key_exchange(String exchange) throws Exception {
