@@ -20,12 +20,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Snapshots, a change log and their off-site copies, as 0.5.0 and 0.6.0 wrote them for a real etcd that is gone now.
-/// The scheduled snapshot has revision 2, and a replayed one has revision 3. Revision 6 deleted `/orders/`.
+/// Snapshots, a change log and their off-site copies, as 0.5.0, 0.6.0 and 0.8.0 wrote them for a real etcd that is
+/// gone now. The scheduled snapshot has revision 2, and a replayed one has revision 3. Revision 6 deleted
+/// `/orders/`.
 @Tag("slow")
 @Tag("programs")
 @ParameterizedClass
-@CsvSource({"cc1c0d61, 2027-01-01T01:28:05Z, 5318367219313769494", "863ac77b, 2027-01-02T22:24:43Z, 5013811335933710357"
+@CsvSource({
+    "cc1c0d61, 2027-01-01T01:28:05Z, 5318367219313769494",
+    "863ac77b, 2027-01-02T22:24:43Z, 5013811335933710357",
+    "e2277ea30, 2027-01-08T13:39:52Z, 1748983205716473108"
 })
 final class ReleasedChangeLogTest {
 

@@ -137,8 +137,7 @@ final class ReleasedStore {
     static TestBot.Builder configured(String release, Path folder, Store store, Clock clock) throws IOException {
         var watched = new ArrayList<TestCluster>();
         for (var name : CLUSTERS) {
-            watched.add(keptCluster(release, folder, name, clock)
-                    .watched(List.of("console:" + name, "slack:" + slackChannel(name))));
+            watched.add(keptCluster(release, folder, name, clock).watched(rooms(name)));
         }
         return TestBot.builder(clock, store).clusters(watched).people(people());
     }
@@ -164,7 +163,11 @@ final class ReleasedStore {
         return "C0" + cluster.toUpperCase(Locale.ROOT).replace("-", "");
     }
 
-    private static MemoryPeople people() {
+    static List<String> rooms(String cluster) {
+        return List.of("console:" + cluster, "slack:" + slackChannel(cluster));
+    }
+
+    static MemoryPeople people() {
         var accounts = new HashMap<Account, Person>();
         for (var name : List.of("alice", "bob", "carol")) {
             var person = new Person(name, Set.of("etcd-oncall"));
