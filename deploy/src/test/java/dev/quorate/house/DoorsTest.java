@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 final class DoorsTest {
     /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
     private static final List<String> PACKAGES = List.of(
+            "mask",
             "settings",
             "cluster",
             "database",

@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes;
 
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.redaction.Redactor;
 import java.util.List;
@@ -9,18 +10,11 @@ import java.util.stream.IntStream;
 /// Keeps secrets out of a container's variables and commands. Unlike in a log, the end of each value is known here,
 /// so a password is hidden as a whole, whatever characters it has.
 record SettingRedactor(Redactor redaction) {
-    private static final String HIDDEN = "[redacted]";
-
     /// These hold no secret, even if a member is called `token-store-0`.
     private static final Pattern URLS =
             Pattern.compile("(?:--?[\\w-]++=)?(?:(?:[\\w.-]++=)?https?://[\\w.:\\[\\]$()-]++,?)++");
 
     private static final Pattern CLUSTER_TOKEN = Pattern.compile("(?i)(?:--?|ETCD_)initial.cluster.token=\\S*");
-    private static final Pattern SHORT_PASSWORD_NAME = Pattern.compile("(?i)(?:.*[_-])?(?:pass|pwd|pw)");
-
-    /// etcdctl takes `--user NAME:PASSWORD`, or the same in `ETCDCTL_USER`.
-    private static final Pattern LOGIN =
-            Pattern.compile("(?i)((?:user|\\s-u)[= ]++)(?:\"[^\":]*+:[^\"]*+\"|'[^':]*+:[^']*+'|[^\\s:]++:\\S++)");
 
     boolean isSecret(String name, String value) {
         var setting = name + "=" + value;
@@ -36,25 +30,23 @@ record SettingRedactor(Redactor redaction) {
     }
 
     private String redactWord(String before, String word) {
-        if (before.matches("--[\\w-]+") && !word.startsWith("--") && isSecret(before, word)) {
-            return HIDDEN;
+        if (before.matches("--[\\w-]+|-u") && !word.startsWith("--") && isSecret(before, word)) {
+            return SecretMask.MARKER;
         }
         var flag = word.split("=", 2);
         if (flag.length == 2 && flag[0].matches("--?[\\w-]+") && isSecret(flag[0], flag[1])) {
-            return flag[0] + "=" + HIDDEN;
+            return flag[0] + "=" + SecretMask.MARKER;
         }
         return URLS.matcher(word).matches() ? word : TextEscaper.escapeText(redact(word));
     }
 
+    /// A name that hides even a path hides every value.
     private boolean isSecretName(String name) {
-        var sample = name + "=x";
-        return SHORT_PASSWORD_NAME.matcher(name).matches()
-                || !redaction.redact(sample).equals(sample);
+        var sample = name + "=/x";
+        return !redaction.redact(sample).equals(sample);
     }
 
     private String redact(String text) {
-        return CLUSTER_TOKEN.matcher(text).matches()
-                ? text
-                : redaction.redact(LOGIN.matcher(text).replaceAll("$1" + HIDDEN));
+        return CLUSTER_TOKEN.matcher(text).matches() ? text : redaction.redact(text);
     }
 }

@@ -51,7 +51,7 @@ final class EtcdContainerTest {
             """);
 
         assertThat(template.toString()).doesNotContain("sesame");
-        assertThat(template.preStop().getLast()).endsWith("\netcdctl --user [redacted] member remove 1");
+        assertThat(template.preStop().getLast()).containsPattern("\netcdctl --user root:\\S+ member remove 1$");
     }
 
     @Test

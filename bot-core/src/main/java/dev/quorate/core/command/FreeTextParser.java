@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
@@ -193,7 +194,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 && !PastedErrorMatcher.isAlert(text)
                 && !PastedErrorMatcher.hasErrorSyntax(text)
                 && !PastedErrorMatcher.isLongPaste(text)
-                && !PasswordMasker.wasMasked(text);
+                && !text.contains(SecretMask.MARKER);
     }
 
     private static boolean takesMoment(CommandDefinition command) {
@@ -206,7 +207,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     private static String sanitize(String typed) {
-        return stripBotName(PasswordMasker.mask(typed.substring(0, Math.min(MAX_TEXT_LENGTH, typed.length())))
+        return stripBotName(SecretMask.apply(typed.substring(0, Math.min(MAX_TEXT_LENGTH, typed.length())))
                 .replace('\u00a0', ' '));
     }
 
@@ -376,7 +377,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var failed = PastedErrorMatcher.containsError(text)
                 || (advice.isEmpty() ? PastedErrorMatcher.isLongPaste(text) : paste.isKnown());
         if (!failed) {
-            return advice.map(reply -> PasswordMasker.wasMasked(text) ? addPasswordWarning(reply) : reply);
+            return advice.map(reply -> text.contains(SecretMask.MARKER) ? addPasswordWarning(reply) : reply);
         }
         var isError = !PastedErrorMatcher.isAlert(text) && (paste.isKnown() || PastedErrorMatcher.hasErrorSyntax(text));
         return Optional.of(isError ? sentence.inquire(paste) : sentence.inquire(Topic.STATE));
@@ -392,7 +393,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// Any other answer to `please do not go on with this` would look as if the run had stopped. A pasted log may
     /// have such words too, and a pasted password needs its warning.
     private static Optional<ParsedCommand> findObjection(String text, Sentence sentence) {
-        var isPaste = PasswordMasker.wasMasked(text)
+        var isPaste = text.contains(SecretMask.MARKER)
                 || (PastedErrorMatcher.containsError(text) && PastedErrorMatcher.isLongPaste(text));
         return !isPaste && new ObjectionMatcher(sentence).isFirm()
                 ? Optional.of(new ParsedCommand.Objection(sentence.hostNames()))

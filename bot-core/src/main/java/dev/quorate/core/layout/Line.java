@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
@@ -88,7 +89,8 @@ public record Line(List<Span> spans) {
 
     /// Appends text, styling parts between backticks as code. The core marks commands that way.
     public Line andWithBackticks(String text) {
-        var parts = text.split("`", -1);
+        // A backtick in a secret would split it.
+        var parts = SecretMask.apply(text).split("`", -1);
         var line = this;
         for (var at = 0; at < parts.length; at++) {
             var open = at % 2 == 1 && at == parts.length - 1;

@@ -1,9 +1,14 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.mask.SecretMask;
 
-/// A text file for the thread.
+/// A text file for the thread, without secrets.
 public record TextAttachment(String fileName, String title, String text) {
+    public TextAttachment {
+        text = SecretMask.apply(text);
+    }
+
     /// The checksum of the file as it is uploaded, in UTF-8.
     public String sha256() {
         return Fingerprint.sha256(text);

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.mask.SecretMask;
 import java.util.Arrays;
 import java.util.List;
 
@@ -68,6 +69,11 @@ public final class TextEscaper {
     /// Escapes one line for a chat. Removes whole terminal sequences, and makes visible every other character that
     /// hides text, moves the cursor or changes the direction.
     public static String escapeForChat(String text) {
+        // All text for a chat or the page passes here, so this is where its secrets are masked.
+        return SecretMask.apply(makeVisible(text));
+    }
+
+    private static String makeVisible(String text) {
         if (isPrintableAscii(text)) {
             return text;
         }

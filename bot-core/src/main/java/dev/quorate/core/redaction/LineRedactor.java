@@ -1,5 +1,7 @@
 package dev.quorate.core.redaction;
 
+import dev.quorate.core.mask.PrivateKeyMatcher;
+
 /// Redacts a stream of lines. A private key spans many lines, and each is hidden even if the stream begins in the
 /// middle of the key. Not thread-safe.
 public final class LineRedactor {

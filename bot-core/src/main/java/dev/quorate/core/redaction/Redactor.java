@@ -1,7 +1,7 @@
 package dev.quorate.core.redaction;
 
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.redaction.SecretPattern.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
@@ -12,21 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.Nullable;
 
-/// Hides secrets in text from hosts, from etcd and from the bot. Each is replaced with `[redacted:class:h4]`. The four
+/// Hides secrets in text from hosts and from etcd. Each is replaced with `[redacted:class:h4]`. The four
 /// digits come from a keyed hash whose key is lost when the process ends, so they show only whether two secrets are
 /// equal.
 ///
-/// Our own secrets are found by value, all others by their shape. Text that is already redacted passes through
+/// Our own secrets are found by value, all others by the [SecretMask]. Text that is already redacted passes through
 /// unchanged. Thread-safe.
 public final class Redactor {
     private static final int LONGEST_QUOTE = 300;
     private static final int MAX_LINES = 3;
 
     private final SecretKeySpec key;
-    private final SecretScanner fullScanner = SecretScanner.withEntropy();
-    private final SecretScanner patternScanner = SecretScanner.withoutEntropy();
     private volatile KnownSecretMatcher own = KnownSecretMatcher.NONE;
 
     public Redactor() {
@@ -71,19 +68,17 @@ public final class Redactor {
 
     /// Redacts text of any number of lines and changes nothing else in it.
     public String redact(String text) {
-        return redact(text, fullScanner);
+        return SecretMask.applyWithGuesses(redactOwnSecrets(text), this::markerFor);
     }
 
-    /// Redacts our own text, in which a long random value is a hash and is kept.
-    public String redactExceptHashes(String text) {
-        return redact(text, patternScanner);
+    /// Masks our own text, and also hides our own secrets in it.
+    public String mask(String text) {
+        return SecretMask.apply(redactOwnSecrets(text));
     }
 
-    private String redact(String text, SecretScanner scanner) {
+    private String redactOwnSecrets(String text) {
         var known = own;
-        var safe = known.occursIn(text) ? known.redact(text, this) : text;
-        var found = scanner.findNext(safe, 0);
-        return found == null ? safe : replaceSpans(safe, scanner, found);
+        return known.occursIn(text) ? known.redact(text, this) : text;
     }
 
     String markerFor(String kind, String secret) {
@@ -102,16 +97,5 @@ public final class Redactor {
         var seen = InvisibleCharStripper.strip(text);
         var safe = redact(seen);
         return safe.equals(seen) ? redact(text) : safe;
-    }
-
-    private String replaceSpans(String text, SecretScanner scanner, Span first) {
-        var out = new StringBuilder(text.length());
-        var at = 0;
-        for (@Nullable Span found = first; found != null; found = scanner.findNext(text, at)) {
-            out.append(text, at, found.start())
-                    .append(markerFor(found.kind(), text.substring(found.start(), found.end())));
-            at = found.end();
-        }
-        return out.append(text, at, text.length()).toString();
     }
 }

@@ -1,6 +1,5 @@
-/// Replaces what must not be stored or shown in text from a host, from etcd or from the bot. It uses plain linear-time
-/// scanners and no regular expressions, so that hostile text cannot slow us down. It must never know where a text
-/// comes from or where it goes.
+/// Cleans text from a host, from etcd or from Kubernetes as it is read, so that no secret is stored. To what the mask
+/// hides, it adds the bot's own secrets, and keys that span several lines of a stream.
 @NullMarked
 package dev.quorate.core.redaction;
 

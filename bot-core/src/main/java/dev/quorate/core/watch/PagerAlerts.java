@@ -4,6 +4,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.layout.WebPageAddress;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.port.Pager;
 import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Instant;
@@ -143,6 +144,7 @@ public final class PagerAlerts {
                                 .map(ack -> ack.event().person())
                                 .orElse("")));
         annotations.values().removeIf(String::isEmpty);
+        annotations.replaceAll((_, text) -> SecretMask.apply(text));
         return annotations;
     }
 }

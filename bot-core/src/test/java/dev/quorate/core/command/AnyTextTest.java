@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +86,7 @@ final class AnyTextTest {
                 .forEach(piece -> {
                     var text = "etcdctl --user " + piece.repeat(61_000 / piece.length());
                     var took = ProcessorTime.of(
-                            () -> assertThat(meaning(PasswordMasker.mask(text))).isNotNull());
+                            () -> assertThat(meaning(SecretMask.apply(text))).isNotNull());
                     assertThat(took).as(piece).isLessThan(Duration.ofSeconds(2));
                 });
     }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.run.RunId;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
@@ -12,7 +13,6 @@ import dev.quorate.deploy.record.PostmortemExport;
 import dev.quorate.deploy.record.RunExport;
 import dev.quorate.store.SqlAuditRecord;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /// `quorate record export`.
 record RecordExportCommand(Arguments given, CommandOutput streams) implements Command {
@@ -41,14 +41,23 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
         var reader = new AuditRecordReader(given.configFile(), streams);
         return reader.withRun(
                 given.requireOperand(AuditRecordReader.RUN),
-                (audit, run) -> streams.print(export(audit, run, format)),
-                (audit, incident) -> streams.print(export(audit, incident, format)));
+                (audit, run) -> print(export(audit, run, format), format),
+                (audit, incident) -> print(export(audit, incident, format), format));
+    }
+
+    /// The signatures cover the events as they are stored, so JSON alone is not masked.
+    private int print(List<String> document, Format format) {
+        if (format == Format.JSON) {
+            streams.note("This export is not masked, so that it can be verified. It has the settings of the hosts'"
+                    + " units, including any passwords. To share it, use --format md or html.");
+        }
+        return streams.print(document);
     }
 
     private static List<String> export(SqlAuditRecord audit, RunId run, Format format) {
         return switch (format) {
-            case MD -> readPostmortem(audit, run).toMarkdown(UnaryOperator.identity());
-            case HTML -> readPostmortem(audit, run).toHtml(UnaryOperator.identity());
+            case MD -> readPostmortem(audit, run).toMarkdown(SecretMask::apply);
+            case HTML -> readPostmortem(audit, run).toHtml(SecretMask::apply);
             case JSON -> List.of(RunExport.toJson(audit, run).toPrettyString());
         };
     }
@@ -63,8 +72,8 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
 
     private static List<String> export(SqlAuditRecord audit, IncidentId incident, Format format) {
         return switch (format) {
-            case MD -> readPostmortem(audit, incident).toMarkdown(UnaryOperator.identity());
-            case HTML -> readPostmortem(audit, incident).toHtml(UnaryOperator.identity());
+            case MD -> readPostmortem(audit, incident).toMarkdown(SecretMask::apply);
+            case HTML -> readPostmortem(audit, incident).toHtml(SecretMask::apply);
             case JSON -> IncidentExport.toJson(audit, incident);
         };
     }

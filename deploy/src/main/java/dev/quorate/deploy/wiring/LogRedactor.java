@@ -23,6 +23,6 @@ public final class LogRedactor extends CompositeConverter<ILoggingEvent> {
     @Override
     protected String transform(ILoggingEvent event, String text) {
         var redaction = getContext().getObject(CONTEXT_KEY) instanceof Redactor known ? known : defaultRedactor;
-        return redaction.redactExceptHashes(text);
+        return redaction.mask(text);
     }
 }

@@ -226,8 +226,8 @@ final class PageContentTest {
                         "<code>approve " + stage.progress(run).digest().brief(),
                         "member remove",
                         "systemctl stop",
-                        "shown only in the chat")
-                .doesNotContain("ETCD_INITIAL_CLUSTER", "[Service]");
+                        "[Service]",
+                        "ETCD_INITIAL_CLUSTER");
 
         stage.held("prod").holdAfterFirstChange();
         stage.decide("bob", run, "approve %s");
@@ -340,16 +340,17 @@ final class PageContentTest {
     }
 
     @Test
-    void neither_a_page_nor_an_export_nor_a_search_tells_a_secret_or_a_units_environment() {
+    void neither_a_page_nor_an_export_nor_a_search_tells_a_secret() {
         stage.cluster("prod").wipeMemberData(2);
-        var real = stage.ask("prod", "replace member 10.0.1.2", "I typed " + PageStage.SECRET);
+        var real = stage.ask(
+                "prod", "replace member 10.0.1.2", "I typed " + PageStage.SECRET + " for TICKET=OPS-4711 today");
         stage.decide("bob", real, "approve %s");
         stage.await(real, RunState.DONE);
         var logged = List.of(
-                "recognized and used environment variable ETCD_NAME=hush hush",
+                "unrecognized environment variable ETCD_MINE=hush",
                 "{\"msg\":\"recognized and used environment"
-                        + " variable\",\"variable-name\":\"ETCD_NAME\",\"variable-value\":\"hush\"}",
-                "Environment={no_proxy=hush}",
+                        + " variable\",\"variable-name\":\"ETCD_DISCOVERY_PASSWORD\",\"variable-value\":\"hush\"}",
+                "Environment={https_proxy=http://me:hush@proxy}",
                 "subject CN=etcd-ca is kept");
         var run = new RunId("with-a-journal");
         stage.copy(
@@ -368,11 +369,14 @@ final class PageContentTest {
                 "/runs/" + run + "?export=json")) {
             assertThat(alice.get(path).body())
                     .as(path)
-                    .contains("etcd-ca is kept", "ETCD_NAME")
+                    .contains("etcd-ca is kept", "OPS-4711 today")
                     .doesNotContain("hush", PageStage.SECRET, "ETCD_INITIAL_CLUSTER", "[Service]");
         }
         for (var path : List.of("/record", "/record.csv", "/clusters/prod")) {
-            assertThat(alice.get(path).body()).as(path).contains("I typed").doesNotContain(PageStage.SECRET);
+            assertThat(alice.get(path).body())
+                    .as(path)
+                    .contains("I typed", "OPS-4711 today")
+                    .doesNotContain(PageStage.SECRET);
         }
         assertThat(links(alice.get("/record?q=marmalade").body(), "/runs/")).isEmpty();
     }

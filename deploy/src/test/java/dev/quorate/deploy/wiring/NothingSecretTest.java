@@ -85,7 +85,7 @@ final class NothingSecretTest {
         var appender =
                 (ConsoleAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender("stderr");
         assertThat(new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8))
-                .contains("token=[redacted:secret:", "17:" + SHA256, "[redacted:own:")
+                .contains("token=[redacted]", "17:" + SHA256, "[redacted:own:")
                 .doesNotContain("abcdefgh", "hunter2");
     }
 

@@ -1,6 +1,5 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
@@ -136,7 +135,7 @@ final class ClientConnection {
     private void forwardToHandler(Membership at, String text) {
         var place = new Place(at.name(), newThreadId());
         sendQueue.put(server.ackLine(place.thread()));
-        at.room().relayToOthers(sendQueue, server.relayedLine(place, displayName(at), PasswordMasker.mask(text)));
+        at.room().relayToOthers(sendQueue, server.relayedLine(place, displayName(at), text));
         try {
             handler.handle(new IncomingMessage(accountOf(at), place, text));
         } catch (RuntimeException e) {

@@ -11,8 +11,11 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.quorate.core.mask.SecretMask;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +61,26 @@ public final class ConsoleProtocol {
         return JSON.createObjectNode();
     }
 
+    /// Returns a copy in which every string is masked.
+    public static JsonNode mask(JsonNode node) {
+        return switch (node) {
+            case ObjectNode object -> {
+                var copy = newObject();
+                object.forEachEntry((name, value) -> copy.set(name, mask(value)));
+                yield copy;
+            }
+            case ArrayNode array ->
+                array.arrayNode()
+                        .addAll(array.valueStream().map(ConsoleProtocol::mask).toList());
+            case TextNode text -> TextNode.valueOf(SecretMask.apply(text.textValue()));
+            default -> node;
+        };
+    }
+
+    /// Every line for a terminal is written here, so secrets are masked here.
     public static String toLine(JsonNode node) {
         try {
-            return JSON.writeValueAsString(node);
+            return JSON.writeValueAsString(mask(node));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree of JSON can always be written", e);
         }

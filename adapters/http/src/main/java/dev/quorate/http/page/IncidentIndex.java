@@ -12,9 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The incidents of the audit record, one row each. None is cached, because one that is over can return.
-record IncidentIndex(IncidentRecord incidents, SecretMask secretMask, Clock clock) {
+record IncidentIndex(IncidentRecord incidents, UnaryOperator<String> secretMask, Clock clock) {
 
     /// A long record is read in several requests, so that none outlasts its connection.
     private static final Duration READ_TIME_LIMIT = Duration.ofSeconds(2);

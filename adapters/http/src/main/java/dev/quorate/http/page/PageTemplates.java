@@ -37,7 +37,7 @@ final class PageTemplates {
     private final String assetVersion = Fingerprint.sha256(style + script).substring(0, 8);
     private final String icon = readResource("icon.svg");
 
-    PageTemplates(SecretMask secretMask, PodNames names) {
+    PageTemplates(UnaryOperator<String> secretMask, PodNames names) {
         var compiler = newCompiler(secretMask, names);
         for (var page : TEMPLATE_NAMES) {
             Mustache.TemplateLoader loader = part -> new StringReader(

@@ -20,9 +20,7 @@ record RichText(List<Part> parts) {
 
     /// Leaves out the symbols of a chat, because the page draws its own.
     static RichText of(Line line) {
-        var masked = SecretMask.hideEnvValues(line.toPlainText());
-        var spans = (masked.equals(line.toPlainText()) ? line : Line.of(masked)).spans();
-        return new RichText(spans.stream().map(RichText::toPart).toList());
+        return new RichText(line.spans().stream().map(RichText::toPart).toList());
     }
 
     private static Part toPart(Line.Span span) {

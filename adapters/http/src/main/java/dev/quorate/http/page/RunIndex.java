@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,11 +63,11 @@ final class RunIndex {
     record SearchResult(List<RunRow> runs, int left, boolean unreadable) {}
 
     private final AuditRecord auditRecord;
-    private final SecretMask secretMask;
+    private final UnaryOperator<String> secretMask;
     private final Clock clock;
     private final Map<RunId, RunRow> finishedRuns = new ConcurrentHashMap<>();
 
-    RunIndex(AuditRecord auditRecord, SecretMask secretMask, Clock clock) {
+    RunIndex(AuditRecord auditRecord, UnaryOperator<String> secretMask, Clock clock) {
         this.auditRecord = auditRecord;
         this.secretMask = secretMask;
         this.clock = clock;

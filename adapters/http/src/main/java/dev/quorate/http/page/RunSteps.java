@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,8 +54,16 @@ final class RunSteps {
         }
     }
 
-    /// The page wraps a command between its words, because a browser would also wrap it after the `--` of an option.
-    record ShellCommand(List<PageTemplates.Verbatim> words) {}
+    record ShellCommand(List<ShellLine> lines) {}
+
+    /// The page wraps a line between its words, because a browser would also wrap it after the `--` of an option.
+    record ShellLine(List<PageTemplates.Verbatim> words) {
+        static ShellLine of(String line) {
+            return new ShellLine(Stream.of(line.split(" ", -1))
+                    .map(PageTemplates.Verbatim::new)
+                    .toList());
+        }
+    }
 
     /// The last lines, the oldest first. `earlier` counts those that are left out, and is empty if none is.
     record Log(List<LogLine> lines, String earlier) {}
@@ -62,11 +71,11 @@ final class RunSteps {
     record LogLine(String at, String text, boolean fromHost) {}
 
     private final Card card;
-    private final SecretMask secretMask;
+    private final UnaryOperator<String> secretMask;
     private final Map<Integer, List<RecordReader.EventLine>> linesByStep;
     private final Map<Integer, Duration> durations;
 
-    RunSteps(Card card, List<RecordReader.EventLine> lines, SecretMask secretMask) {
+    RunSteps(Card card, List<RecordReader.EventLine> lines, UnaryOperator<String> secretMask) {
         this.card = card;
         this.secretMask = secretMask;
         linesByStep = lines.stream()
@@ -112,13 +121,11 @@ final class RunSteps {
                 toLog(number));
     }
 
-    /// The lines after a command's first are a file's content, which can hold a unit's settings and so a password.
+    /// Masks before it splits, because a flag and its secret value are two words.
     private List<ShellCommand> listCommands(int number) {
         return Commands.of(card.plan(), card.plan().step(number), card.via()).stream()
-                .map(command -> command.replaceFirst("(?s)\n.*", " [the file's content is shown only in the chat]"))
-                .map(command -> new ShellCommand(Stream.of(command.split(" ", -1))
-                        .map(PageTemplates.Verbatim::new)
-                        .toList()))
+                .map(command -> new ShellCommand(
+                        secretMask.apply(command).lines().map(ShellLine::of).toList()))
                 .toList();
     }
 

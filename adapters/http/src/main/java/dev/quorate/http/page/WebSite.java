@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +77,7 @@ public final class WebSite {
     private final Sources sources;
     private final AllowedHostNames names;
     private final PageAuthenticator pageAuthenticator;
-    private final SecretMask secretMask;
+    private final UnaryOperator<String> secretMask;
     private final PageTemplates templates;
     private final People people;
     private final RunIndex index;
@@ -89,7 +90,7 @@ public final class WebSite {
         names = new AllowedHostNames(
                 List.of(URI.create(settings.address().base()).getHost()));
         pageAuthenticator = new PageAuthenticator(settings, sessions);
-        secretMask = new SecretMask(sources.redaction());
+        secretMask = sources.redaction()::mask;
         templates = new PageTemplates(secretMask, Inventory.podNamesOf(settings.clusters().stream()));
         index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
         incidents = new IncidentIndex(sources.texts().incidents(), secretMask, sources.clock());
@@ -116,7 +117,7 @@ public final class WebSite {
 
     /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
     public static Routes standbyRoutes() {
-        var templates = new PageTemplates(new SecretMask(new Redactor()), PodNames.NONE);
+        var templates = new PageTemplates(new Redactor()::mask, PodNames.NONE);
         Routes.Handler away = call -> retryReply(
                 templates,
                 call,

@@ -1,6 +1,8 @@
 package dev.quorate.deploy.cli.io;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.chat.console.ConsoleProtocol;
+import dev.quorate.core.mask.SecretMask;
 import dev.quorate.deploy.setup.SetupDialog;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -17,9 +19,12 @@ public record CommandOutput(PrintStream out, PrintStream err) {
         return ExitCode.GOOD;
     }
 
-    /// Prints the JSON objects, one per line, or else the lines for people.
+    /// Prints the JSON objects, one per line, or else the lines for people. Both are about clusters, and are masked.
     public int print(boolean json, List<ObjectNode> objects, List<String> lines) {
-        return print(json ? objects.stream().map(ObjectNode::toString).toList() : lines);
+        var masked = json
+                ? objects.stream().map(object -> ConsoleProtocol.mask(object).toString())
+                : lines.stream().map(SecretMask::apply);
+        return print(masked.toList());
     }
 
     /// Reports a usage or configuration error.

@@ -1,6 +1,6 @@
-package dev.quorate.core.redaction;
+package dev.quorate.core.mask;
 
-import dev.quorate.core.redaction.SecretPattern.Span;
+import dev.quorate.core.mask.SecretPattern.Span;
 import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
-package dev.quorate.core.redaction;
+package dev.quorate.core.mask;
 
-import dev.quorate.core.redaction.SecretPattern.Span;
+import dev.quorate.core.mask.SecretPattern.Span;
 import org.jspecify.annotations.Nullable;
 
 /// Finds base64 words that decode to plain text with a secret in it: a Kubernetes secret, a header, a dump. Decodes
@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 final class Base64SecretMatcher {
     /// Enough for `password=x` and little more.
     private static final int MIN_LENGTH = 16;
-
-    private static final SecretScanner DECODED_TEXT_SCANNER = SecretScanner.withEntropy();
 
     private Base64SecretMatcher() {}
 
@@ -24,7 +22,7 @@ final class Base64SecretMatcher {
             return null;
         }
         var decoded = decodeText(text, at, end);
-        return decoded != null && DECODED_TEXT_SCANNER.findNext(decoded, 0) != null
+        return decoded != null && SecretMask.guessesSecretIn(decoded)
                 ? new Span("base64", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
     }

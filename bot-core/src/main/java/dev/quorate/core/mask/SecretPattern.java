@@ -1,4 +1,4 @@
-package dev.quorate.core.redaction;
+package dev.quorate.core.mask;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
-package dev.quorate.core.redaction;
+package dev.quorate.core.mask;
 
-import dev.quorate.core.redaction.SecretPattern.Span;
+import dev.quorate.core.mask.SecretPattern.Span;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Secrets in URLs: a name and password in front of the host, or a path that is itself the key to something. JSON may
 /// write each slash as `\/`.
 final class UrlSecretMatcher {
-    private static final int LONGEST_USER_INFO = 300;
+    private static final int SHORTEST_TOKEN_AS_USER = 20;
     private static final int SHORTEST_TOKEN = 8;
 
     private static final String DISCOVERY_PREFIX = "discovery.etcd.io/";
@@ -29,15 +29,35 @@ final class UrlSecretMatcher {
 
     private UrlSecretMatcher() {}
 
-    static @Nullable Span matchUserInfo(String text, int at) {
+    /// A password may hold `@`, `#` or `?`. A short name without a password is hidden only as a guess, and so
+    /// is the `USER:PASSWORD` of our advice.
+    static @Nullable Span matchUserInfo(String text, int at, boolean guesses) {
         var start = skipPattern(text, at, "://");
-        if (start < 0 || text.startsWith(SecretScanner.MARKER_PREFIX, start)) {
+        if (start < 0) {
             return null;
         }
-        var end = TextScan.skipWhile(text, start, c -> c > ' ' && "/?#@\"'<>".indexOf(c) < 0);
-        return end > start && end - start <= LONGEST_USER_INFO && TextScan.hasCharAt(text, end, '@')
-                ? new Span("userinfo", start, end)
+        var authority = text.substring(start, TextScan.skipWhile(text, start, c -> c > ' ' && "/\"<>".indexOf(c) < 0));
+        var login = authority.substring(0, Math.max(0, authority.lastIndexOf('@')));
+        var isSecret = guesses
+                || (login.contains(":") ? !login.endsWith(":PASSWORD") : login.length() >= SHORTEST_TOKEN_AS_USER);
+        return isSecret && !login.isEmpty() && !login.startsWith(SecretMask.MARKER_PREFIX)
+                ? new Span("userinfo", start, start + login.length())
                 : null;
+    }
+
+    /// The token is the last part of the path, whichever server hands it out. A login in the URL is hidden with it.
+    static @Nullable Span matchDiscoveryValue(String text, int start, int end) {
+        var url = text.substring(start, end).replaceFirst("/$", "");
+        var token = url.lastIndexOf('/') + 1;
+        return url.contains("://") && !isOnlyServers(url) && !url.contains(SecretMask.MARKER_PREFIX)
+                ? new Span("discovery", url.contains("@") ? start : start + token, start + url.length())
+                : null;
+    }
+
+    /// Whether this is a URL without a login and a path, or a list of them, as after a member called `token-store-0`.
+    static boolean isOnlyServers(String value) {
+        return (value.startsWith("http://") || value.startsWith("https://"))
+                && value.replace("://", "").chars().noneMatch(c -> "/@?".indexOf(c) >= 0);
     }
 
     static @Nullable Span matchPath(String text, int at) {

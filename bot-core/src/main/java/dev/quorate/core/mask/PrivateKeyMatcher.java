@@ -1,10 +1,10 @@
-package dev.quorate.core.redaction;
+package dev.quorate.core.mask;
 
-import dev.quorate.core.redaction.SecretPattern.Span;
+import dev.quorate.core.mask.SecretPattern.Span;
 import org.jspecify.annotations.Nullable;
 
 /// Private keys in the armor of PEM, OpenSSH, SSH2 and PGP, and those of PuTTY.
-final class PrivateKeyMatcher {
+public final class PrivateKeyMatcher {
     private static final int LONGEST_LABEL = 80;
     private static final String PUTTY_START = "Private-Lines:";
     private static final String PUTTY_END = "Private-MAC:";
@@ -32,7 +32,7 @@ final class PrivateKeyMatcher {
     }
 
     /// Whether a key begins in this line and does not end in it.
-    static boolean leavesKeyOpen(String line) {
+    public static boolean leavesKeyOpen(String line) {
         if (line.contains(PUTTY_START) && !line.contains(PUTTY_END)) {
             return true;
         }
@@ -46,12 +46,12 @@ final class PrivateKeyMatcher {
         return false;
     }
 
-    static boolean endsKey(String line) {
+    public static boolean endsKey(String line) {
         return findEndMarker(line, 0) >= 0 || line.contains(PUTTY_END);
     }
 
     /// Checks for a line from the middle of a key whose beginning was not received.
-    static boolean isKeyBody(String line) {
+    public static boolean isKeyBody(String line) {
         return line.length() >= SHORTEST_LINE
                 && line.length() <= LONGEST_LINE
                 && isBase64Only(line)
@@ -61,7 +61,7 @@ final class PrivateKeyMatcher {
     }
 
     /// Checks whether the line is only base64.
-    static boolean isBase64Only(String line) {
+    public static boolean isBase64Only(String line) {
         var end = TextScan.skipWhile(line, 0, c -> TextScan.isAlphanumeric(c) || c == '+' || c == '/');
         return !line.isEmpty() && TextScan.skipWhile(line, end, c -> c == '=') == line.length();
     }
