@@ -30,7 +30,7 @@ public final class Commands {
     /// for etcdctl, and `generation` is that of the members.
     public static List<String> of(Step step, Url via, Generation generation) {
         var endpoints = new StepEndpoints(via, List.of(), StepEndpoints.like(via));
-        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), "");
+        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), "", List.of(step));
         return withCheck(step.changes() ? action : List.of(), step, endpoints, generation);
     }
 
@@ -47,7 +47,11 @@ public final class Commands {
         var inPod = PodCommands.inPlan(plan, pod.get(), false);
         var own = inPod.of(onHost.get());
         var ssh = sudo(onHost.get().host(), "");
-        return withCheck(own.isEmpty() ? commandsOnHost(onHost.get(), "") : own, step, endpoints, plan.generation())
+        return withCheck(
+                        own.isEmpty() ? commandsOnHost(onHost.get(), "", plan.steps()) : own,
+                        step,
+                        endpoints,
+                        plan.generation())
                 .stream()
                 .map(line -> line.startsWith(ssh) ? inPod.inHelper(line.substring(ssh.length()), "") : line)
                 .toList();
@@ -80,7 +84,8 @@ public final class Commands {
                         start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
         if (step.changes()) {
             var wal = plan.focusOf(step).map(HostFocus::walDirectory).orElse("");
-            commands.addAll(commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal));
+            commands.addAll(
+                    commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal, plan.steps()));
         }
         return commands;
     }
@@ -92,7 +97,8 @@ public final class Commands {
                 .toList();
     }
 
-    private static List<String> commandsForAction(Action action, EtcdctlCommands etcdctl, String wal) {
+    private static List<String> commandsForAction(
+            Action action, EtcdctlCommands etcdctl, String wal, List<Step> steps) {
         return switch (action) {
             case Action.Look _ -> List.of(etcdctl.statusCommand());
             case Action.SaveSnapshot(var from, var file) ->
@@ -126,12 +132,12 @@ public final class Commands {
             case Action.DisarmCorrupt _, Action.DisarmAlarms _, Action.DisarmNoSpace _ ->
                 List.of(etcdctl.command("alarm disarm"));
             case Action.RemoveAdded(var url) -> List.of(etcdctl.command("member remove " + etcdctl.lookUpId(url)));
-            case Action.OnHost onHost -> commandsOnHost(onHost, wal);
+            case Action.OnHost onHost -> commandsOnHost(onHost, wal, steps);
         };
     }
 
-    /// `wal` is the directory of the log, or empty if the log is in the data directory.
-    private static List<String> commandsOnHost(Action.OnHost action, String wal) {
+    /// `wal` is the directory of the log, or empty if the log is in the data directory. `steps` are the plan's.
+    private static List<String> commandsOnHost(Action.OnHost action, String wal, List<Step> steps) {
         var at = action.host();
         return switch (action) {
             case Action.Disable(_, var unit)
@@ -153,8 +159,13 @@ public final class Commands {
                 asRoot(at, rename(directory, wal, "", "." + suffix));
             case Action.PutBack(_, var directory, var suffix) ->
                 asRoot(at, rename(directory, wal, "." + suffix, ""));
-            case Action.WriteDropIn(_, _, var path, var content) ->
-                List.of(withInput(at, command("install -D -m 0644 /dev/stdin", path), content));
+            case Action.WriteDropIn write ->
+                List.of(withInput(
+                        at,
+                        command("install -D -m 0644 /dev/stdin", write.path()),
+                        ExecStartEdit.of(write, steps)
+                                .map(ExecStartEdit::describeDropIn)
+                                .orElse(write.content())));
             case Action.RemoveDropIn(_, _, var path) -> asRoot(at, command("rm -f", path));
             case Action.UnmaskAndReload(_, var unit) ->
                 List.of(

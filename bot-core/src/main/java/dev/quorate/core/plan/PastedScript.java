@@ -230,12 +230,16 @@ final class PastedScript {
         step.effects().host().ifPresent(host -> preflight.add("run " + HostShell.sudo(host, "true")));
         steps.add("");
         steps.add(command("step " + number + " " + limitSeconds(step), step.title()));
+        var edit = step.action().as(Action.WriteDropIn.class).flatMap(write -> ExecStartEdit.of(write, plan.steps()));
         switch (step.action()) {
             case Action.WriteSettings write
             when !SettingsRedactor.showsAll(write.content()) -> {
-                var copy = seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit));
-                copy.ifPresent(found -> addCopy(found, number, endpoints));
-                return copy.isPresent();
+                return addCopy(
+                        seen.unit(write.host()).flatMap(unit -> SettingsCopy.of(write, unit)), number, endpoints);
+            }
+            case Action.WriteDropIn write
+            when edit.isPresent() -> {
+                return addCopy(seen.unit(write.host()).flatMap(edit.get()::toCopy), number, endpoints);
             }
             case Action.CommitLog(var host, _) -> {
                 skippedSteps.add(number);
@@ -293,7 +297,11 @@ final class PastedScript {
         return "etcdctl \"$(" + command("leader", voters) + ")\"" + line.substring(line.indexOf(" member promote"));
     }
 
-    private void addCopy(SettingsCopy copy, int number, StepEndpoints endpoints) {
+    private boolean addCopy(Optional<SettingsCopy> found, int number, StepEndpoints endpoints) {
+        if (found.isEmpty()) {
+            return false;
+        }
+        var copy = found.get();
         preflight.add("run " + copy.precondition());
         steps.add("run " + copy.command());
         if (copy.isExact()) {
@@ -301,6 +309,7 @@ final class PastedScript {
         } else {
             uncheckedSteps.add(number);
         }
+        return true;
     }
 
     private void prepareAction(Action action) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /// a copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out.
 /// The audit record has the full file, and its SHA-256 after the step.
 final class SettingsRedactor {
-    private static final String PLAN_KEYS =
+    static final String PLAN_KEYS =
             "(name|initial-cluster(-state)?|force-new-cluster|snapshot-count|quota-backend-bytes)";
 
     /// Matches what a plan sets: the variables in a file that is entirely ours, and a member's bootstrap keys.

@@ -76,6 +76,11 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
         arguments.replaceAll(argument -> argument.equals(CONFIG_FLAG + "=" + file.path())
                 ? CONFIG_FLAG + "=" + copy.path()
                 : argument.equals(file.path()) ? copy.path() : argument);
+        // As one word, the plan can show the change without any word of the host's own.
+        var pathAt = arguments.indexOf(copy.path());
+        if (pathAt > 0 && arguments.get(pathAt - 1).equals(CONFIG_FLAG)) {
+            arguments.set(pathAt - 1, CONFIG_FLAG + "=" + arguments.remove(pathAt));
+        }
         var environment = new TreeMap<>(unit.environment());
         var text = new StringBuilder(UnitOverrides.dropInHeader());
         if (arguments.equals(unit.arguments())) {

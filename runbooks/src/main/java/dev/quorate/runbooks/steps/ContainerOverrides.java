@@ -9,6 +9,8 @@ import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.settings.ExecStartArguments;
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Overrides for etcd in a container, which a unit's variables do not reach. `docker run` and `podman run` get `--env`
 /// before the image. A static pod gets another manifest mounted over its own, so that the file stays untouched and a
@@ -50,16 +54,44 @@ record ContainerOverrides(
         };
     }
 
+    /// The unit's variables stay unexpanded, because their values can be passwords. So a flag that comes from one
+    /// cannot be removed, and is repeated at the end instead, where it wins.
     private UnitOverrides.Result overrideRunCommand(SortedMap<String, String> settings, Predicate<String> dropped) {
-        var words = unit.expanded(unit.arguments());
-        var run = ContainerRun.of(words).orElseThrow();
-        var arguments = new ArrayList<>(words.subList(0, run.imageAt()));
-        settings.forEach((variable, value) -> arguments.add("--env=" + variable + "=" + value));
-        arguments.add(run.image());
-        arguments.addAll(EnvironmentOverrides.removeFlags(run.command(), dropped));
+        var words = unit.arguments();
+        var imageAt = findImage();
+        var command = new ArrayList<>(EnvironmentOverrides.removeFlags(words.subList(imageAt, words.size()), dropped));
+        var arguments = new ArrayList<>(words.subList(0, imageAt));
+        var passed = new TreeMap<>(settings);
+        for (var flag :
+                ExecStartArguments.listFlags(parseRun(arguments, command).command())) {
+            if (dropped.test("--" + flag)) {
+                var value = Optional.ofNullable(passed.remove(SettingNames.toVariable(flag)));
+                command.add("--" + flag + "=" + value.orElse(BootstrapSettings.takesValue(flag) ? "" : "false"));
+            }
+        }
+        passed.forEach((variable, value) -> arguments.add("--env=" + variable + "=" + value));
         var variables = new TreeMap<>(container.environment());
-        variables.putAll(settings);
+        variables.putAll(parseRun(arguments, command).variables(unit.environment()));
+        if (!variables.entrySet().containsAll(passed.entrySet())) {
+            return refuse("sets the container's variables and its image in one variable");
+        }
+        arguments.addAll(command);
         return toOverrides(UnitOverrides.renderExecStart(arguments), Optional.empty(), arguments, variables);
+    }
+
+    /// Returns the place of the word of ExecStart that is the image, or expands to it.
+    private int findImage() {
+        var words = unit.arguments();
+        return IntStream.range(1, words.size())
+                .filter(last -> ContainerRun.of(unit.expanded(words.subList(0, last + 1)))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private ContainerRun parseRun(List<String> options, List<String> imageAndCommand) {
+        var words = Stream.concat(options.stream(), imageAndCommand.stream()).toList();
+        return ContainerRun.of(unit.expanded(words)).orElseThrow();
     }
 
     private UnitOverrides.Result overridePodManifest(SortedMap<String, String> settings, Predicate<String> dropped) {
