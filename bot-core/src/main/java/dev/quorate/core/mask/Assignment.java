@@ -65,6 +65,11 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
         return text.substring(valueStart, findValueEnd());
     }
 
+    /// Is quick even for a long value.
+    boolean valueBeginsWith(String prefix) {
+        return text.startsWith(prefix, valueStart);
+    }
+
     /// Returns this assignment with the part of its value that follows the first colon.
     @Nullable
     Assignment findPartAfterColon() {

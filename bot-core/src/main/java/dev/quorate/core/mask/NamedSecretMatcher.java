@@ -74,7 +74,7 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
         if (found.isSetting() && (LOGIN_NAMES.contains(found.lastWordOfName()) || found.follows("user "))) {
             return hideLoginPassword(found);
         }
-        if (name.endsWith("discovery") || name.endsWith("discoveryurl")) {
+        if ((name.endsWith("discovery") || name.endsWith("discoveryurl")) && found.valueBeginsWith("http")) {
             return UrlSecretMatcher.matchDiscoveryValue(text, found.valueStart(), found.findValueEnd());
         }
         return isSecret(found, name) && (guesses || !mayBeProse(found, name)) ? hideValue(found) : null;
@@ -85,7 +85,7 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
             return WORDS_BEFORE_KEY.stream().anyMatch(found::follows);
         }
         if (found.isSetting() && found.lastWordOfName().equals("key")) {
-            return !isFile(found.value());
+            return !isFile(found);
         }
         if (SHORT_PASSWORD_NAMES.contains(found.lastWordOfName())) {
             return !found.isBareColon() && !found.name().equals("PWD");
@@ -120,25 +120,25 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
     }
 
     private @Nullable Span hideValue(Assignment found) {
-        if (found.text().startsWith(SecretMask.MARKER_PREFIX, found.valueStart())) {
+        if (found.valueBeginsWith(SecretMask.MARKER_PREFIX) || (!guesses && refersToVariable(found))) {
             return null;
         }
         var value = found.value();
         var isHarmless = HARMLESS_VALUES.contains(TextScan.normalizeName(value))
                 || UrlSecretMatcher.isOnlyServers(value)
-                || (!guesses && (PLACEHOLDERS.contains(value) || refersToVariable(value)));
+                || (!guesses && PLACEHOLDERS.contains(value));
         return isHarmless ? null : new Span("secret", found.valueStart(), found.valueStart() + value.length());
     }
 
     /// A script that passes a secret on must still work.
-    private static boolean refersToVariable(String value) {
-        return value.startsWith("${")
-                || value.startsWith("$(")
-                || (value.startsWith("$") && Assignment.isVariable(value.substring(1)));
+    private static boolean refersToVariable(Assignment found) {
+        return found.valueBeginsWith("${")
+                || found.valueBeginsWith("$(")
+                || (found.valueBeginsWith("$") && Assignment.isVariable(found.value().substring(1)));
     }
 
-    private static boolean isFile(String value) {
-        return value.startsWith("/") || value.endsWith(".pem") || value.endsWith(".key");
+    private static boolean isFile(Assignment found) {
+        return found.valueBeginsWith("/") || found.value().endsWith(".pem") || found.value().endsWith(".key");
     }
 
     private static boolean isPlainWord(String token) {
