@@ -85,6 +85,11 @@ public record Finding(
         return cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
     }
 
+    /// Lines that prove no named cause may hold anything, so a room does not get them.
+    public Finding forRoom() {
+        return layer() == Layer.UNKNOWN ? withoutLogs() : this;
+    }
+
     public Finding withoutLogs() {
         var own = evidence.stream().filter(clue -> !clue.quoted()).toList();
         return new Finding(code, severity, subject, summary, own, meaning, cures, keepStopped);

@@ -122,7 +122,7 @@ public final class FindingText {
                 + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }
 
-    private static Report.Row toRow(Clue evidence) {
+    static Report.Row toRow(Clue evidence) {
         var text = Utc.clock(evidence.at()) + "  " + evidence.text();
         return evidence.quoted() ? Report.Row.quote(text) : Report.Row.columns(text);
     }

@@ -112,6 +112,33 @@ public record Report(
         return new Report(verdict, kept, findings, buttons, Optional.empty(), moreFollows);
     }
 
+    /// Returns the quoted rows that are confidential: all but the evidence of a named cause.
+    public List<Row> listExcerpts() {
+        var evidence = findings.stream()
+                .flatMap(finding -> finding.forRoom().evidence().stream())
+                .map(FindingText::toRow)
+                .toList();
+        return rows.stream()
+                .filter(row -> row.style() == Style.QUOTE && !evidence.contains(row))
+                .toList();
+    }
+
+    /// Returns the report for all readers of a room. It has a note in place of its excerpts, and no file.
+    public Report forRoom() {
+        var excerpts = listExcerpts();
+        var note = Row.text("I show the lines only in private, to a person in my configuration who asks.");
+        var kept = new ArrayList<Row>();
+        for (var row : rows) {
+            if (!excerpts.contains(row)) {
+                kept.add(row);
+            } else if (!kept.contains(note)) {
+                kept.add(note);
+            }
+        }
+        var shown = findings.stream().map(Finding::forRoom).toList();
+        return new Report(verdict, kept, shown, buttons, Optional.empty(), moreFollows);
+    }
+
     /// Returns the report for somebody who may not read the hosts' logs.
     public Report withoutLogs() {
         var kept = new ArrayList<>(

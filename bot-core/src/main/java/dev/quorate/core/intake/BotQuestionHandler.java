@@ -60,33 +60,31 @@ public record BotQuestionHandler(
 
             case POSTMORTEM -> postmortems.answer(incoming, question);
             case HISTORY -> answerHistory(incoming, question);
-            case APPROVERS -> notifier.answerAsker(incoming, describeApprovers(incoming));
+            case APPROVERS -> answerApprovers(incoming);
             case PAGE -> page.answer(incoming);
             case UPGRADE -> answerUpgrade(incoming, question);
         }
     }
 
-    /// While plans wait, the question is about them, and not about the rules.
-    private String describeApprovers(IncomingMessage incoming) {
+    /// While plans wait, the question is about them, and not about the rules. Only a listed person gets the names.
+    private void answerApprovers(IncomingMessage incoming) {
+        var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
         var waiting = runsOfClusters(rooms.queuesFor(incoming), recorder.openRuns()).stream()
                 .filter(run -> run.state() == RunState.WAITING)
                 .map(run -> "Plan " + run.digest().brief() + ", \"" + run.plan().title() + "\": "
-                        + describeApprovers(incoming, run))
+                        + ApproversText.of(run.request(), run.votes(), everybody.map(all -> listApprovers(all, run))))
                 .collect(Collectors.joining("\n"));
-        var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
-        return waiting.isEmpty() ? ApproversText.of(policy, rooms.clusters(incoming), everybody) : waiting;
+        var text = waiting.isEmpty() ? ApproversText.of(policy, rooms.clusters(incoming), everybody) : waiting;
+        var audience = everybody.isPresent() ? incoming.confidentialAudience() : Notice.Audience.ASKER;
+        notifier.tell(incoming.place(), new Notice.Answered(text, audience));
     }
 
-    String describeApprovers(IncomingMessage incoming, RunProgress run) {
-        var names = people.all().stream()
+    private List<String> listApprovers(List<Person> everybody, RunProgress run) {
+        return everybody.stream()
                 .filter(person -> canApprove(person, run))
                 .map(Person::name)
                 .sorted()
                 .toList();
-        return ApproversText.of(
-                run.request(),
-                run.votes(),
-                people.findByAccount(incoming.account()).map(_ -> names));
     }
 
     private boolean canApprove(Person person, RunProgress run) {

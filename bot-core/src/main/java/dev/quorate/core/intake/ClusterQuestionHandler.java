@@ -47,6 +47,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -220,23 +221,34 @@ public record ClusterQuestionHandler(
     private void sendReport(
             IncomingMessage incoming, Question question, Report report, ClusterName cluster, Instant at) {
         adviceMemory.remember(cluster.value(), report, at);
-        var allowed = people.findByAccount(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
-                ? allowed.buttons().stream()
+                ? report.buttons().stream()
                         .map(button -> button + " on " + cluster)
                         .toList()
-                : allowed.buttons();
+                : report.buttons();
         var evidence = report.findings().stream().flatMap(finding -> finding.evidence().stream());
-        var times = Stream.concat(Stream.of(at), evidence.map(Clue::at));
-        var offered = allowed.offering(buttons);
-        var notice = question.isConfidential() ? toPrivateNotice(incoming, offered) : new Notice.Reported(offered);
-        notifier.tell(incoming.place(), notice, times.toList());
+        var times = Stream.concat(Stream.of(at), evidence.map(Clue::at)).toList();
+        splitByAudience(incoming, question, report.offering(buttons))
+                .forEach(notice -> notifier.tell(incoming.place(), notice, times));
     }
 
-    /// No chat shows a file to only one person of a room.
-    private Notice toPrivateNotice(IncomingMessage incoming, Report report) {
-        var takesFile = incoming.manner() == IncomingMessage.Addressing.PRIVATE || notifier.isLive(incoming.place());
-        return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
+    /// A room gets the same answer whoever has asked, and a listed asker gets the rest in private. No chat shows a file
+    /// to only one person of a room.
+    private List<Notice> splitByAudience(IncomingMessage incoming, Question question, Report report) {
+        var audience = question.isConfidential() ? incoming.confidentialAudience() : Notice.Audience.ROOM;
+        if (incoming.manner() == IncomingMessage.Addressing.PRIVATE || notifier.isLive(incoming.place())) {
+            return List.of(new Notice.Reported("", report, audience));
+        }
+        if (question.isConfidential()) {
+            return List.of(new Notice.Reported("", report.withoutFile(), audience));
+        }
+        var forRoom = new Notice.Reported(report.withoutFile().forRoom());
+        var excerpts = new ArrayList<>(report.listExcerpts());
+        if (excerpts.isEmpty() || people.findByAccount(incoming.account()).isEmpty()) {
+            return List.of(forRoom);
+        }
+        excerpts.addFirst(Report.Row.text("I left these lines out of my answer in the room:"));
+        return List.of(forRoom, new Notice.Reported("", Report.of(excerpts), Notice.Audience.CONFIDENTIAL));
     }
 
     private List<CommandButton> buttonsPerCluster(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) {

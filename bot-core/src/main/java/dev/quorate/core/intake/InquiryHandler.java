@@ -142,8 +142,7 @@ public record InquiryHandler(
         var seen = clusterQuestions.observeHealth(cluster, found.plan().focus());
         // A run goes on while the cluster is observed.
         var run = recorder.progress(found.run());
-        var explanation = new RunExplanation(
-                run, seen, botQuestions.describeApprovers(incoming, run), ClientImpact.areNamedIn(incoming.text()));
+        var explanation = new RunExplanation(run, seen, ClientImpact.areNamedIn(incoming.text()));
         var rows = new ArrayList<Report.Row>();
         var next = new ArrayList<>(inquiry.guess().alternatives());
         var topic = inquiry.topic() == Topic.RESTORE ? Topic.DATA : inquiry.topic();

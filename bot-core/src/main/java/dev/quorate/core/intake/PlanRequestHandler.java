@@ -73,7 +73,7 @@ public record PlanRequestHandler(
         switch (planner.plan(new ChatRequester(this, incoming, planRequest, person, queue))) {
             case RequestPlanner.Declined(var refusal) -> notifier.refuseInRoom(incoming, refusal);
             case RequestPlanner.Refused(var refusal, var seen) ->
-                explainRefusal(incoming, warnOfLastVotes(refusal, planRequest, seen), queue, seen, person.isPresent());
+                explainRefusal(incoming, warnOfLastVotes(refusal, planRequest, seen), queue, seen);
             case RequestPlanner.Made made when planRequest.preview() -> preview(incoming, made, queue);
             case RequestPlanner.Made made -> propose(incoming, made.plan(), queue);
         }
@@ -117,23 +117,19 @@ public record PlanRequestHandler(
         return new Refusal(refusal.code(), lead + refusal.what(), refusal.why(), refusal.remedy());
     }
 
-    private void explainRefusal(
-            IncomingMessage incoming, Refusal refusal, RunQueue queue, ClusterState observed, boolean mayReadLogs) {
+    private void explainRefusal(IncomingMessage incoming, Refusal refusal, RunQueue queue, ClusterState observed) {
         var seen = OpenRuns.addTo(observed, recorder);
         var advisor =
                 new Advisor(planner.planning().plannerForAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
         var advice = advisor.advise();
-        var findings = advice.findings().stream()
-                .filter(Finding::matters)
-                .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
-                .toList();
+        var findings = advice.findings().stream().filter(Finding::matters).toList();
         var completed = advisor.addNextStep(refusal, advice);
         notifier.tell(incoming.place(), new Notice.Refused(completed, Notice.Audience.ROOM, findings));
     }
 
     private void preview(IncomingMessage incoming, RequestPlanner.Made made, RunQueue queue) {
         made.forAsker()
-                .map(report -> new Notice.Reported("", report.toBeContinued(), Notice.Audience.ASKER))
+                .map(report -> new Notice.Reported("", report.toBeContinued(), incoming.confidentialAudience()))
                 .ifPresent(report -> notifier.tell(incoming.place(), report));
         var proposed = new RunEvent.Proposed(toRequest(made.plan(), incoming), incoming.place(), List.of());
         var progress = RunProgress.of(List.of(new RunEntry(new RunId("preview"), 1, clock.now(), proposed)));

@@ -29,9 +29,8 @@ import java.util.stream.Stream;
 /// The answer to `explain` for an open plan: where it stands, and the part of the [PlanExplanation] that was asked for.
 ///
 /// - `seen`: a new observation with the plan's hosts
-/// - `approvers`: a sentence on who can approve it now
 /// - `namesClients`: whether the question names programs that use etcd
-public record RunExplanation(RunProgress run, ClusterState seen, String approvers, boolean namesClients) {
+public record RunExplanation(RunProgress run, ClusterState seen, boolean namesClients) {
     public List<Report.Row> rows(Topic topic) {
         var drift = describeDrift();
         var isOverview = topic == Topic.PLAN || topic == Topic.ALL;
@@ -138,7 +137,9 @@ public record RunExplanation(RunProgress run, ClusterState seen, String approver
     private String describeDecision() {
         var plan = run.digest().brief();
         if (run.state() == RunState.WAITING) {
-            return "Approval: " + approvers + " It starts as soon as it is approved, and otherwise expires at "
+            return "Approval: It " + run.request().describeNeededVotes(run.votes())
+                    + ". `approvers` says who can approve."
+                    + " The plan starts as soon as it is approved, and otherwise expires at "
                     + Utc.clock(run.request().expires())
                     + ". Other words are no vote, so say `"
                     + ApprovalDecision.approveCommand(run.request(), run.votes())

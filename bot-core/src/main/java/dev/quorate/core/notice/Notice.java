@@ -24,7 +24,7 @@ import java.util.Optional;
 public sealed interface Notice {
     String text();
 
-    /// Returns who should see the notice. A chat without private replies posts it to the room.
+    /// Returns who should see the notice.
     default Audience audience() {
         return Audience.ROOM;
     }
@@ -138,6 +138,11 @@ public sealed interface Notice {
 
     /// An answer about a cluster, or what was found when a run halted. `run` is empty outside a run.
     record Reported(String run, Report report, Audience audience) implements Notice {
+        /// A stored report for the ASKER holds logs or the names of keys, so it counts as confidential.
+        public Reported {
+            audience = audience == Audience.ASKER ? Audience.CONFIDENTIAL : audience;
+        }
+
         public Reported(Report report) {
             this("", report, Audience.ROOM);
         }
@@ -278,8 +283,10 @@ public sealed interface Notice {
     enum Audience {
         /// Everybody in the room; the message is permanent.
         ROOM,
-        /// Only the person who is being answered; others would only be disturbed.
-        ASKER
+        /// Only the person who is being answered; others would only be disturbed. A chat may post it to the room.
+        ASKER,
+        /// Only the person who is being answered; others may not read it. It is delivered privately, or refused.
+        CONFIDENTIAL
     }
 
     /// What a step is doing, in one word.

@@ -71,7 +71,8 @@ public interface ChatPort {
         return List.of();
     }
 
-    /// A chat that people watch live. It shows notices immediately and in full, and they end with the process.
+    /// A chat that people watch live. It shows notices immediately and in full, and they end with the process. It
+    /// knows each reader, so it gets reports whole and withholds from each reader what they may not see.
     interface Live extends ChatPort {
         void showNotice(Place place, Notice notice);
 

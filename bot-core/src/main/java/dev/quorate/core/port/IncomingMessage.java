@@ -1,5 +1,6 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 
@@ -32,6 +33,11 @@ public record IncomingMessage(
     /// Whether this is a click, a form or a slash command. Those leave no message that others can read.
     public boolean isInteraction() {
         return delivery.filter(id -> id.matches("(click|cmd|view|form)/.*")).isPresent();
+    }
+
+    /// Returns the audience of an answer that only the sender may read. A direct message has no other reader.
+    public Notice.Audience confidentialAudience() {
+        return manner == Addressing.PRIVATE ? Notice.Audience.ROOM : Notice.Audience.CONFIDENTIAL;
     }
 
     public boolean isFromCard() {

@@ -177,7 +177,8 @@ final class FaultDiagnoser {
                         var marks = new HashSet<>(withHosts.marks().keySet());
                         marks.addAll(subject.news());
                         return new FaultExplanation(
-                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown),
+                                DiagnoseQuestion.reportOn(seen, shown.findings(), shown)
+                                        .forRoom(),
                                 marks,
                                 Completeness.COMPLETE,
                                 shown.rows());
@@ -189,7 +190,8 @@ final class FaultDiagnoser {
         var found = advisor.adviseOn(
                 shown.isEmpty() ? judge.findOwnFindings().getOrDefault(subject.topic(), List.of()) : shown);
         var report = DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found);
-        return Optional.of(FaultExplanation.of(subject.fault(), report.about(found.findings()))
+        return Optional.of(FaultExplanation.of(
+                        subject.fault(), report.about(found.findings()).forRoom())
                 .withNextStep(found.rows()));
     }
 

@@ -84,6 +84,7 @@ public final class ScriptedClient implements ChatClient<String> {
     private final Clock clock;
     private final List<Standing> standing = new ArrayList<>();
     private final List<String> whispers = new ArrayList<>();
+    final List<String> secrets = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Deque<Instant>> calls = new HashMap<>();
     private final Map<String, Instant> closedUntil = new HashMap<>();
@@ -323,7 +324,14 @@ public final class ScriptedClient implements ChatClient<String> {
 
     @Override
     public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, String message) {
-        return new Result.Refused<>("no private messages", "Use another chat.", Result.Scope.MESSAGE);
+        count("post " + channel, 1, 3);
+        return happening(
+                        "secret",
+                        () -> refusal(message).orElseGet(() -> {
+                            secrets.add(user + ": " + message);
+                            return done("");
+                        }))
+                .map(_ -> SecretDelivery.IN_A_DIRECT_MESSAGE);
     }
 
     @Override

@@ -91,6 +91,7 @@ final class RehearsalBot implements AutoCloseable {
                         socket,
                         List.of(ROOM),
                         ConsoleChat.AllowAs.OWNER,
+                        people,
                         UnaryOperator.identity(),
                         address,
                         Optional.empty()),

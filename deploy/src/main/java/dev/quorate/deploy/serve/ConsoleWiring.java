@@ -11,15 +11,16 @@ import java.util.function.Function;
 record ConsoleWiring(Configuration configuration, Clock clock) {
     ConsoleChat createChat(ChatSettings.Console console, Function<String, List<String>> completion) {
         var allowAs = console.allowAs() ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY;
-        var logins = configuration.people();
+        var people = configuration.people();
         return new ConsoleChat(
                 new ConsoleChat.Settings(
                         console.socket(),
                         consoleRooms(),
                         allowAs,
-                        logins::resolveLogin,
+                        people,
+                        people::resolveLogin,
                         configuration.page(),
-                        console.sharedSocket().map(path -> new ConsoleChat.SharedSocket(path, logins::hasLogin))),
+                        console.sharedSocket().map(path -> new ConsoleChat.SharedSocket(path, people::hasLogin))),
                 completion,
                 clock);
     }

@@ -129,6 +129,16 @@ class MattermostTest {
     }
 
     @Test
+    void logs_come_as_a_direct_message_and_the_channel_gets_a_note() {
+        server.says("bob", "ops", "", "@quorate logs 10.0.1.2");
+        awaitTold("I sent you a private answer");
+
+        assertThat(server.channelsWith("discovery failed")).containsExactly(FakeMattermost.id("tobob"));
+        assertThat(server.channelsWith("I sent you a private answer")).containsExactly(FakeMattermost.id("ops"));
+        assertThat(server.files).isEmpty();
+    }
+
+    @Test
     void only_the_bots_own_link_can_be_clicked_on_a_card_also_after_an_edit() {
         server.says(
                 "alice",

@@ -66,8 +66,9 @@ final class RevertKeysInChatsTest extends ServedKeysFixture {
         var discord = startDiscord();
         var button = "say:revert keys " + KEY + " from " + client.revision() + " to " + overwrite();
 
-        discord.person(ALICE).mentions(OPS, "changes " + KEY);
-        var answer = awaitMessage(() -> discord.messages(OPS), button);
+        discord.person(ALICE).commands(OPS, "quorate-changes", "keys", KEY).awaitAnswer();
+        var answer = awaitMessage(() -> discord.whispers(OPS), button);
+        assertThat(discord.messages(OPS).toString()).doesNotContain(KEY);
         discord.person(ALICE).clicks(OPS, answer.path("id").asText(), button).awaitAnswer();
 
         approveAndCheck(discord, Map.of("reason", REASON));

@@ -88,6 +88,15 @@ final class WhereToAskTest {
     }
 
     @Test
+    void logs_in_a_room_reach_only_the_asker() {
+        stage.slack().person(SlackPeople.BOB.id()).mentions(SlackFixture.OPS, "logs 10.0.1.2 on alpha");
+
+        assertThat(heard(SlackPeople.BOB, SlackFixture.OPS)).contains("discovery failed");
+        assertThat(whispers(SlackPeople.NOBODY, SlackFixture.OPS)).isEmpty();
+        assertThat(stage.slack().messages(SlackFixture.OPS).toString()).doesNotContain("discovery failed");
+    }
+
+    @Test
     void with_several_clusters_a_direct_message_says_which_there_are() {
         assertThat(answered(SlackPeople.ALICE, "health")).contains("Say which with on CLUSTER", "alpha", "gamma");
     }

@@ -371,7 +371,7 @@ final class ChangesTest {
             List.of(1, 2, 3).forEach(bot.cluster::kill);
 
             assertThat(bot.reply("alice", "changes")).isInstanceOfSatisfying(Notice.Reported.class, told -> {
-                assertThat(told.audience()).isEqualTo(Notice.Audience.ASKER);
+                assertThat(told.audience()).isEqualTo(Notice.Audience.CONFIDENTIAL);
                 assertThat(told.text()).contains("I keep no change log");
             });
             assertThat(bot.reply("eve", "our keys are gone").text()).contains("only to people who are listed");

@@ -142,10 +142,15 @@ final class OffersTest {
         room.returns();
         var plan = room.plan();
 
-        assertThat(room.reply("dave", "who can approve this?").text()).contains(": bob, carol can approve this plan");
+        var named = room.reply("dave", "approvers");
+        assertThat(named.text()).contains(": bob, carol can approve this plan");
+        assertThat(named.audience()).isEqualTo(Notice.Audience.CONFIDENTIAL);
+        assertThat(room.reply("dave", "who can approve this?").text())
+                .contains("`approvers`")
+                .doesNotContain("carol");
         room.reply("bob", "approve " + plan);
         assertThat(room.reply("dave", "approvers").text()).contains(": carol can approve this plan", "1 more approval");
-        assertThat(room.reply("mallory", "who can approve this?").text())
+        assertThat(room.reply("mallory", "approvers").text())
                 .contains("etcd-oncall")
                 .doesNotContain("carol");
     }

@@ -82,12 +82,45 @@ final class SmallQuestionsTest {
                     .doesNotContain("discovery");
 
             var inRoom = reported(room.reply("alice", "logs 10.0.1.2"));
-            assertThat(inRoom.audience()).isEqualTo(Notice.Audience.ASKER);
+            assertThat(inRoom.audience()).isEqualTo(Notice.Audience.CONFIDENTIAL);
             assertThat(inRoom.text()).contains("discovery failed", "direct message");
             assertThat(inRoom.report().file()).isEmpty();
 
             var direct = reported(room.reply("alice", "logs 10.0.1.2", Addressing.PRIVATE));
             assertThat(direct.report().file().orElseThrow().text()).containsPattern("(?m)^! .* UTC  discovery failed");
+        }
+    }
+
+    @Test
+    void a_room_gets_the_proof_of_a_cause_and_only_a_listed_asker_gets_raw_lines() throws InterruptedException {
+        try (var room = new OutboxBot()) {
+            room.interceptor.showLogs();
+            assertThat(room.reply("mallory", "diagnose").text()).containsPattern("(?m)^  \\| ");
+        }
+        try (var room = new OutboxBot()) {
+            room.cluster.freeze(3);
+            room.interceptor.showLogs();
+            var warning = new LogLine(room.clock.now(), "{\"level\":\"error\",\"msg\":\"the moon is wrong\"}");
+            room.interceptor.examinesAs = _ -> new HostExam(List.of(warning));
+
+            var forStranger = reported(room.reply("mallory", "diagnose 10.0.1.3"));
+            var forListed = reported(room.reply("alice", "diagnose 10.0.1.3"));
+            var excerpts = room.awaitNotice(notice -> notice.audience() == Notice.Audience.CONFIDENTIAL);
+            room.awaitEmptyInbox();
+
+            assertThat(List.of(forStranger.text(), forListed.text()))
+                    .allMatch(text -> text.contains("only in private"));
+            assertThat(excerpts.text()).contains("the moon is wrong");
+            assertThat(room.outboxEntries())
+                    .filteredOn(told -> told.toString().contains("moon"))
+                    .singleElement()
+                    .satisfies(told -> assertThat(told.notice()).isEqualTo(excerpts));
+            assertThat(room.reply("alice", "diagnose 10.0.1.3", Addressing.PRIVATE)
+                            .text())
+                    .contains("moon");
+            assertThat(room.reply("mallory", "diagnose 10.0.1.3", Addressing.PRIVATE)
+                            .text())
+                    .doesNotContain("moon");
         }
     }
 

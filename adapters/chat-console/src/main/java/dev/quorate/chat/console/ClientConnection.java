@@ -107,7 +107,8 @@ final class ClientConnection {
             var as = hello.as().filter(person -> !person.isBlank()).map(server::loginOf);
             var taken = new Membership(name.get(), server.room(name.get()), as.orElse(peer.user()));
             membership = taken;
-            taken.room().join(sendQueue, server.welcomeLine(taken.name(), displayName(taken)), hello.after());
+            var reader = new ConsoleRoom.Reader(sendQueue, server.isListed(accountOf(taken)), this::ownsThread);
+            taken.room().join(reader, server.welcomeLine(taken.name(), displayName(taken)), hello.after());
         }
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -40,6 +41,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// - `rooms`: the rooms that clusters are bound to, as written in the configuration: `console:ops`
     /// - `allowAs`: who may speak as any person, for practice and demos
+    /// - `people`: who may read log lines
     /// - `logins`: maps a person's name or a login to the login
     /// - `page`: where cards link to
     /// - `shared`: a second socket, for people who cannot reach the first
@@ -47,6 +49,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
             Path socket,
             List<String> rooms,
             AllowAs allowAs,
+            People people,
             UnaryOperator<String> logins,
             Optional<WebPageAddress> page,
             Optional<SharedSocket> shared) {

@@ -24,11 +24,13 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// A room: who is in it, its last lines, and the cards that are open. Everybody in it gets every line, in
-/// one order.
+/// one order, and in the form that they may read.
 final class ConsoleRoom {
     /// The number of recent lines that a client gets when it joins.
     static final int BACKLOG_LINES = 500;
@@ -45,13 +47,16 @@ final class ConsoleRoom {
     /// The findings that each open notice of the watch has shown last, by its id.
     private final Map<String, Set<ShownFinding>> shownFindings = new HashMap<>();
 
-    private final List<SendQueue> clientQueues = new ArrayList<>();
+    private final List<Reader> readers = new ArrayList<>();
+
+    /// A client in the room. `isListed` says whether it is a person of the configuration.
+    record Reader(SendQueue queue, boolean isListed, Predicate<String> ownsThread) {}
 
     /// An open card and the line number of its first copy. It is serialized only for clients that join, because nobody
     /// else reads it and a whole plan is long.
     private record OpenCard(long number, CardJson card) {
         String json() {
-            return RoomLine.of(number, card.toPlanJson()).json();
+            return RoomLine.write(number, card.toPlanJson());
         }
     }
 
@@ -73,10 +78,26 @@ final class ConsoleRoom {
                     : new CardJson(card, known.card().digest(), json);
             broadcast(shown.toJson(markShown(card.run())));
             trackOpenCard(card, shown);
-        } else if (notice instanceof Notice.Incident incident) {
-            json.render(notice, markShown(incident), names).forEach(this::broadcast);
+            return;
+        }
+        var isNew = notice instanceof Notice.Incident incident && markShown(incident);
+        if (NoticeForms.forStranger(notice).equals(notice)) {
+            json.render(notice, isNew, names).forEach(line -> broadcast(addPodName(line)));
         } else {
-            json.render(notice, false, names).forEach(line -> broadcast(addPodName(line)));
+            postInForms(place, notice, form -> json.render(form, isNew, names).getFirst());
+        }
+    }
+
+    /// The asker's form goes to one connection, and never into the backlog.
+    private void postInForms(Place place, Notice notice, Function<Notice, ObjectNode> render) {
+        var number = lineNumbers.getAsLong();
+        var write = render.andThen(line -> RoomLine.write(number, line));
+        var line = new RoomLine(
+                number, write.apply(NoticeForms.forListed(notice)), write.apply(NoticeForms.forStranger(notice)));
+        addToBacklog(line);
+        for (var reader : readers) {
+            var isAsker = reader.isListed() && reader.ownsThread().test(place.thread());
+            reader.queue().put(isAsker ? write.apply(notice) : line.jsonFor(reader));
         }
     }
 
@@ -90,33 +111,38 @@ final class ConsoleRoom {
 
     /// Relays a client's message to the other clients. It is not kept: what matters comes back as a notice.
     synchronized void relayToOthers(SendQueue speaker, ObjectNode line) {
-        var roomLine = RoomLine.of(lineNumbers.getAsLong(), line);
-        clientQueues.stream().filter(other -> other != speaker).forEach(other -> other.put(roomLine.json()));
+        var json = RoomLine.write(lineNumbers.getAsLong(), line);
+        readers.stream().map(Reader::queue).filter(other -> other != speaker).forEach(other -> other.put(json));
     }
 
     /// Sends the welcome, the lines missed since the line `after`, and from then on every line.
-    synchronized void join(SendQueue sendQueue, String welcome, Optional<Long> after) {
+    synchronized void join(Reader reader, String welcome, Optional<Long> after) {
+        var sendQueue = reader.queue();
         sendQueue.put(welcome);
         if (after.isEmpty() && !backlog.isEmpty()) {
             var oldest = backlog.getFirst().number();
             open.values().stream().filter(card -> card.number() < oldest).forEach(card -> sendQueue.put(card.json()));
         }
         var seen = after.orElse(0L);
-        backlog.stream().filter(line -> line.number() > seen).forEach(line -> sendQueue.put(line.json()));
-        clientQueues.add(sendQueue);
+        backlog.stream().filter(line -> line.number() > seen).forEach(line -> sendQueue.put(line.jsonFor(reader)));
+        readers.add(reader);
     }
 
     synchronized void leave(SendQueue sendQueue) {
-        clientQueues.remove(sendQueue);
+        readers.removeIf(reader -> reader.queue() == sendQueue);
     }
 
     private void broadcast(ObjectNode line) {
         var roomLine = RoomLine.of(lineNumbers.getAsLong(), line);
-        backlog.addLast(roomLine);
+        addToBacklog(roomLine);
+        readers.forEach(reader -> reader.queue().put(roomLine.jsonFor(reader)));
+    }
+
+    private void addToBacklog(RoomLine line) {
+        backlog.addLast(line);
         if (backlog.size() > BACKLOG_LINES) {
             backlog.removeFirst();
         }
-        clientQueues.forEach(sendQueue -> sendQueue.put(roomLine.json()));
     }
 
     private boolean markShown(RunId run) {

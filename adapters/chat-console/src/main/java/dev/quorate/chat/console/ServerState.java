@@ -2,6 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +87,10 @@ final class ServerState {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    boolean isListed(People.Account account) {
+        return settings.people().findByAccount(account).isPresent();
     }
 
     String loginOf(String personOrLogin) {

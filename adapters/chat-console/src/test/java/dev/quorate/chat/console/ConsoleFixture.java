@@ -1,9 +1,12 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.approval.Person;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,6 +50,11 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
                         socket,
                         List.of("console:ops", "console:dev"),
                         allowAs ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY,
+                        new MemoryPeople(Map.of(
+                                new People.Account("unix", "alice"), new Person("alice", Set.of()),
+                                new People.Account("unix", "bob"), new Person("bob", Set.of()),
+                                new People.Account("unix", System.getProperty("user.name")),
+                                        new Person("me", Set.of()))),
                         login -> login,
                         Optional.empty(),
                         shared),

@@ -210,6 +210,17 @@ public final class ChatCaller<M> {
         return resolveOutcome(api.postEphemeral(channel, user, thread, message), postLimiter, queuedAt);
     }
 
+    /// A refusal concerns one person, who may have closed their direct messages, so it does not pause the channel.
+    Resolved<ChatClient.SecretDelivery> sendSecret(String user, Optional<String> thread, M message, Instant queuedAt) {
+        if (!postLimiter.tryTakeToken(now())) {
+            return retryAt(postLimiter.nextAllowedAt(now()));
+        }
+        var sent = api.sendSecret(channel, user, thread, message);
+        return sent instanceof Result.Refused<ChatClient.SecretDelivery> no
+                ? no
+                : resolveOutcome(sent, postLimiter, queuedAt);
+    }
+
     /// Starts an upload, or says how it stands; the caller repeats this call until it is settled. The file's title must
     /// be
     /// unique in its thread, because it identifies the file when reading back.

@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatClient.SecretDelivery;
 import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.MessageKey;
@@ -10,6 +11,8 @@ import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
@@ -31,10 +34,9 @@ final class LineSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LineSender.class);
 
     private static final String NO_FILE_TEXT =
-            "I cannot attach this answer's file, because I am not in this conversation. To get the file, ask again in"
-                    + " a direct message to me.";
+            "I cannot attach this answer's file here. To get the file, ask again in a direct message to me.";
 
-    /// After so many failures of a private answer, its fallback is tried in public, because all later lines wait.
+    /// After so many failures of a private answer, a short text replaces it, because all later lines wait.
     private static final int MAX_PRIVATE_FAILURES = 3;
 
     /// A message that breaks off so often, while the chat answers reads, counts as refused.
@@ -57,6 +59,9 @@ final class LineSender<M> {
     /// The links to cards that waiting answers point to. The chat is asked once for each answer.
     private final Map<Long, Optional<String>> cardLinksByEntry = new HashMap<>();
 
+    /// The notes that stand in for answers that were sent privately, or could not be. No fallback sees the answer then.
+    private final Map<Long, Notice> notesByEntry = new HashMap<>();
+
     /// The first waiting message, once it is posted and while that is not stored.
     private Optional<PostedMessage> alreadySent = Optional.empty();
 
@@ -68,9 +73,6 @@ final class LineSender<M> {
 
     /// Set when the first waiting message can only be sent privately, because the bot is not in its conversation.
     private boolean isOutsider;
-
-    /// Set once that message is sent, while the note on its missing file is not.
-    private boolean owesFileNote;
 
     private long lostPosts;
     private int privateFailures;
@@ -96,7 +98,7 @@ final class LineSender<M> {
     }
 
     /// Posts the first of these entries and any that can share its message. `onDelivered` is told of them.
-    /// An answer that needs a file is posted for all to read, because no chat shows a file to one person.
+    /// An ASKER's answer that needs a file is posted for all to read, because no chat shows a file to one person.
     Instant sendNext(List<OutboxEntry> first) {
         var entry = first.getFirst();
         if (noticeOf(entry) instanceof Notice.QuorumShown(var run)) {
@@ -104,6 +106,9 @@ final class LineSender<M> {
         }
         if (noticeOf(entry) instanceof Notice.PlanAttached(var card)) {
             return sendPlan(entry, card);
+        }
+        if (noticeOf(entry).audience() == Notice.Audience.CONFIDENTIAL) {
+            return sendConfidential(entry);
         }
         var asker = channelMetadata
                 .originOf(entry.outgoing().place())
@@ -137,21 +142,58 @@ final class LineSender<M> {
         return dequeue(List.of(entry));
     }
 
+    private Instant sendConfidential(OutboxEntry entry) {
+        var asker = channelMetadata.originOf(entry.outgoing().place()).orElse(null);
+        if (asker == null) {
+            return refuseConfidential(entry, "I do not know who has asked.");
+        }
+        return switch (chatCaller.sendSecret(
+                asker.user(), asker.cardIn(), render(entry).message(), entry.at())) {
+            case Result.Done<SecretDelivery>(var where) ->
+                finishPrivately(entry, where == SecretDelivery.IN_A_DIRECT_MESSAGE);
+            case Result.Refused<SecretDelivery> no ->
+                refuseConfidential(entry, chat + " refused a private message to you (" + no.error() + ").");
+            case Result.Later<SecretDelivery>(var pause) -> {
+                privateFailures += chatCaller.isPaused() ? 1 : 0;
+                yield privateFailures < MAX_PRIVATE_FAILURES
+                        ? chatCaller.timeAfter(pause)
+                        : refuseConfidential(entry, chat + " did not take a private message to you.");
+            }
+        };
+    }
+
+    private Instant refuseConfidential(OutboxEntry entry, String why) {
+        var refusal = new Refusal(
+                RefusalCode.BOT_UNAVAILABLE,
+                "I could not send you my private answer.",
+                why,
+                "Allow direct messages from me and ask again, or ask in `quorate chat` on my machine.");
+        return replaceWithNote(entry, new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+
+    /// Leaves a note if the answer went elsewhere, or lacks its file.
+    private Instant finishPrivately(OutboxEntry entry, boolean wentElsewhere) {
+        var note = (wentElsewhere ? "I sent you a private answer in a direct message. " : "")
+                + (refused.isEmpty() && render(entry).file().isPresent() ? NO_FILE_TEXT : "");
+        return note.isEmpty()
+                ? markDelivered(List.of(entry), Optional.empty())
+                : replaceWithNote(entry, new Notice.Answered(note.strip(), Notice.Audience.ASKER));
+    }
+
+    private Instant replaceWithNote(OutboxEntry entry, Notice note) {
+        notesByEntry.put(entry.number(), note);
+        privateFailures = 0;
+        return chatCaller.now();
+    }
+
     private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
         if (isPrivateRefused) {
             return answerInPublic(entry);
         }
         var message = refused.map(why -> renderFallback(entry, why))
-                .orElseGet(() -> owesFileNote
-                        ? renderer.renderText(NO_FILE_TEXT)
-                        : render(entry).message());
+                .orElseGet(() -> render(entry).message());
         return switch (chatCaller.postEphemeral(commandOrigin.user(), commandOrigin.cardIn(), message, entry.at())) {
-            case Result.Done<Boolean> _ -> {
-                owesFileNote = !owesFileNote
-                        && refused.isEmpty()
-                        && render(entry).file().isPresent();
-                yield owesFileNote ? chatCaller.now() : markDelivered(List.of(entry), Optional.empty());
-            }
+            case Result.Done<Boolean> _ -> finishPrivately(entry, false);
             case Result.Later<Boolean>(var pause) -> {
                 if (chatCaller.isPaused() && !isOutsider) {
                     privateFailures++;
@@ -182,7 +224,7 @@ final class LineSender<M> {
     }
 
     /// Replaces a private answer that does not get through. Only a refusal keeps its words, because any other private
-    /// answer may hold a host's logs.
+    /// answer would only disturb the room.
     private Instant answerInPublic(OutboxEntry entry) {
         var notice = withoutTimes(noticeOf(entry));
         var text =
@@ -266,7 +308,7 @@ final class LineSender<M> {
     /// Returns the entry's message if it can be combined with others in that thread.
     private Optional<M> renderIfJoinable(OutboxEntry entry, Optional<String> thread) {
         var notice = noticeOf(entry);
-        if (notice.audience() == Notice.Audience.ASKER
+        if (notice.audience() != Notice.Audience.ROOM
                 || notice instanceof Notice.AlreadyAsked
                 || notice instanceof Notice.QuorumShown
                 || notice instanceof Notice.PlanAttached
@@ -279,7 +321,7 @@ final class LineSender<M> {
     }
 
     /// The end of a run is a message of its own: people link to it and copy it.
-    private static boolean isSummary(OutboxEntry entry) {
+    private boolean isSummary(OutboxEntry entry) {
         return noticeOf(entry) instanceof Notice.RunChanged run && run.state().isOver();
     }
 
@@ -336,10 +378,10 @@ final class LineSender<M> {
         refused = Optional.empty();
         sendUnbatched = false;
         isOutsider = false;
-        owesFileNote = false;
         lostPosts = 0;
         privateFailures = 0;
         isPrivateRefused = false;
+        numbers.forEach(notesByEntry::remove);
         numbers.forEach(mentionsByEntry::remove);
         numbers.forEach(cardLinksByEntry::remove);
         onDelivered.accept(entries);
@@ -385,7 +427,7 @@ final class LineSender<M> {
                 .filter(channelMetadata::isOurThread)
                 .isPresent();
         var isHeard =
-                isOurThread && context.dialect().deliversThreadReplies() && notice.audience() != Notice.Audience.ASKER;
+                isOurThread && context.dialect().deliversThreadReplies() && notice.audience() == Notice.Audience.ROOM;
         return !isHeard && (isAboutDecision || isOurThread);
     }
 
@@ -423,7 +465,7 @@ final class LineSender<M> {
         });
     }
 
-    private static Notice noticeOf(OutboxEntry entry) {
-        return entry.outgoing().notice();
+    private Notice noticeOf(OutboxEntry entry) {
+        return notesByEntry.getOrDefault(entry.number(), entry.outgoing().notice());
     }
 }

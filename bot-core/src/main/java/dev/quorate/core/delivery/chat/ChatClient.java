@@ -13,7 +13,8 @@ public interface ChatClient<M> {
     /// Replaces a whole message and returns its id.
     Result<String> update(String channel, String id, M message);
 
-    /// Shows a message to one person only. Chats do not store it, so the person may never see it.
+    /// Shows a message to one person, or in public if the chat cannot. Chats do not store it, so the person may never
+    /// see it.
     Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, M message);
 
     /// Makes later private messages to this person independent of their last click or slash command.
