@@ -50,6 +50,18 @@ find_busybox() {
   compgen -G "$folder/bin/busybox" || compgen -G "$folder/usr/bin/busybox"
 }
 
+# Prints the folder below which usr/sbin/sshd is. It is only unpacked, because installing it would open port 22. Debian
+# names the package of libNAME.so.N as libNAMEN.
+find_sshd() {
+  [[ ! -x /usr/sbin/sshd ]] || { echo / && return; }
+  local folder=$tools/openssh-server package
+  unpack_deb "$folder" openssh-server || return
+  for package in $(ldd "$folder"/usr/sbin/sshd "$folder"/usr/lib/openssh/sshd-* 2>/dev/null | sed -n 's/\.so\.\(.*\) => not found/\1/p'); do
+    unpack_deb "$folder/libraries/$package" "$package" || return
+  done
+  echo "$folder"
+}
+
 # Prints the path of the library that shifts a program's clock.
 find_faketime() {
   local pattern='/usr/lib/*/faketime/libfaketimeMT.so.1'

@@ -19,7 +19,8 @@ fetch_for_modules() {
   QUORATE_ETCDCTL=$(deploy/tools/etcd-binary etcdctl) || stop 2 "the tests of adapters/host-ssh need an etcdctl, see above."
   QUORATE_TINYPROXY=$(find_tinyproxy) || stop 2 "the tests of the chats need tinyproxy: install it and call me again."
   QUORATE_BUSYBOX=$(find_busybox) || stop 2 "the tests of adapters/host-ssh need busybox-static: install it and call me again."
-  export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY QUORATE_BUSYBOX
+  QUORATE_SSHD_ROOT=$(find_sshd) || stop 2 "the tests of adapters/host-ssh need openssh-server: install it and call me again."
+  export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY QUORATE_BUSYBOX QUORATE_SSHD_ROOT
   fetch_ssh || stop 2 "the tests of the setup need ssh: install openssh-client and call me again."
   deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/snapshot need age, see above."
 }

@@ -25,6 +25,7 @@ import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.keyprovider.MappedKeyPairProvider;
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
 import org.apache.sshd.server.SshServer;
@@ -225,6 +226,13 @@ public final class ScriptedHost implements AutoCloseable {
     /// Also presents this certificate of one of its keys, until the next restart.
     public void presents(OpenSshCertificate certificate) {
         server.setHostKeyCertificateProvider(_ -> List.of(certificate));
+    }
+
+    /// Presents only this certificate, valid or not, until the next restart. It is offered under its own type, because
+    /// OpenSSH refuses it under the type of its key.
+    public void presentsOnly(OpenSshCertificate certificate, KeyPair key) {
+        server.setKeyPairProvider(new MappedKeyPairProvider(
+                Map.of(certificate.getKeyType(), new KeyPair(certificate, key.getPrivate()))));
     }
 
     public void restart() throws IOException {

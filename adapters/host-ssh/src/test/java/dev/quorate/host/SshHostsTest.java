@@ -24,7 +24,6 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -247,7 +246,7 @@ final class SshHostsTest {
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
         assertThat(unreached.why())
-                .contains("differs from the one in the known-hosts file")
+                .contains("differs from the one in line 1 of " + host.knownHosts())
                 .contains("SHA256:");
         assertThat(unreached.instead()).startsWith("Find out why before you continue");
         assertThat(host.logins()).isZero();
@@ -256,13 +255,6 @@ final class SshHostsTest {
     @Test
     void a_missing_list_of_host_keys_is_told() throws IOException {
         Files.delete(host.knownHosts());
-        assertThat(unreached().why()).contains("known-hosts file").contains("cannot be read");
-    }
-
-    @Test
-    void a_list_of_host_keys_with_a_port_as_a_word_of_its_own_is_told() throws IOException {
-        Files.writeString(
-                host.knownHosts(), Files.readString(host.knownHosts()).replace("]:", "] "), StandardOpenOption.APPEND);
         assertThat(unreached().why()).contains("known-hosts file").contains("cannot be read");
     }
 

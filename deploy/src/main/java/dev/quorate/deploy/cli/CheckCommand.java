@@ -5,7 +5,6 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.CheckRunner;
 import dev.quorate.deploy.check.ClusterDiagnosisCheck;
-import dev.quorate.deploy.check.HostKeyCheck;
 import dev.quorate.deploy.check.SyntaxCheck;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
@@ -148,7 +147,6 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
             var clusters = connections.connectAll();
             var runner = new CheckRunner(configuration, clusters, OBSERVATION_TIMEOUT, clock);
             var lines = new ArrayList<>(runner.run(done -> waiting.setProgress(done, clusters.size()), diagnosis));
-            lines.addAll(HostKeyCheck.run(connections.listHostKeyWarnings()));
             if (!files.isEmpty()) {
                 var live = new ArrayList<LiveCluster>();
                 for (var connected : clusters) {

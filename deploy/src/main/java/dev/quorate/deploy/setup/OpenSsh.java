@@ -3,6 +3,7 @@ package dev.quorate.deploy.setup;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.host.ssh.SshAlgorithms;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,11 +154,12 @@ record OpenSsh(Map<String, String> environment) {
         return line.matches("[^#\\s]+ \\S+ AAAA[A-Za-z0-9+/=]+");
     }
 
-    /// Scans one key type at a time, because sshd counts each connection without a login against our address.
+    /// Scans for the best key type first, because sshd counts each connection without a login against our address.
     private static List<String> scanKeys(SshRoute route) throws InterruptedException {
         var host = route.address().value();
         var port = Integer.toString(route.login().port());
-        for (var kinds : List.of("ed25519", "ecdsa,rsa")) {
+        var algorithms = SshAlgorithms.listForPinning();
+        for (var kinds : List.of(algorithms.getFirst(), String.join(",", algorithms))) {
             var lines = run("ssh-keyscan", "-T", "3", "-t", kinds, "-p", port, host);
             if (lines.stream().anyMatch(OpenSsh::isKey)) {
                 return lines;
@@ -166,7 +168,8 @@ record OpenSsh(Map<String, String> environment) {
         return List.of();
     }
 
-    /// ssh-keyscan knows no jump host. So `ssh` notes the key in a file of ours, and offers no login.
+    /// ssh-keyscan knows no jump host. So `ssh` notes the key in a file of ours, and offers no login. It asks
+    /// only for the bot's key types, because a newer `ssh` prefers one that the bot cannot read.
     private List<String> fetchKeysBehindJump(SshRoute route) throws IOException, InterruptedException {
         var noted = Files.createTempFile("quorate-host-key-", "");
         try {
@@ -177,6 +180,7 @@ record OpenSsh(Map<String, String> environment) {
                     "-oUserKnownHostsFile=\"" + noted + "\"",
                     "-oGlobalKnownHostsFile=/dev/null",
                     "-oStrictHostKeyChecking=no",
+                    "-oHostKeyAlgorithms=" + String.join(",", SshAlgorithms.listForPinning()),
                     "-oPreferredAuthentications=none",
                     "-oBatchMode=yes",
                     "-oConnectTimeout=10",

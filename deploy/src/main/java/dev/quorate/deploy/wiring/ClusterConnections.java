@@ -5,7 +5,6 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.ConfigException;
-import dev.quorate.host.ssh.HostKeyWarning;
 import dev.quorate.kubernetes.api.KubernetesException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,11 +46,6 @@ public final class ClusterConnections implements AutoCloseable {
         } catch (KubernetesException e) {
             LOG.debug("no login at Kubernetes", e);
         }
-    }
-
-    /// Covers the hosts and jump hosts that were contacted so far.
-    public List<HostKeyWarning> listHostKeyWarnings() {
-        return wiring.shared().listHostKeyWarnings();
     }
 
     /// Returns all clusters if no name is given. Letter case matters only if two names differ in nothing else.

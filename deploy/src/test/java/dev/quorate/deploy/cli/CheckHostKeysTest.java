@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.sshd.certificate.OpenSshCertificateBuilder;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -23,27 +24,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate check` with one sshd that is the host 127.0.0.1, and its jump host localhost.
 final class CheckHostKeysTest {
+    private final Set<Object> sessions = ConcurrentHashMap.newKeySet();
+
     @TempDir
     Path temporary;
 
     @Test
-    void a_certificate_without_principals_is_a_warning_for_the_host_and_the_jump_host() throws Exception {
-        var warning = "warn  host NAME (port PORT): I trust this host, but OpenSSH would refuse it, because its host"
-                + " certificate lists no principals (refused since OpenSSH 10.3)  - sign its ecdsa-sha2-nistp256 host"
-                + " key again, install the certificate, and reload sshd: `ssh-keygen -s CA_KEY -h -I NAME -n 'NAME'"
-                + " HOST_KEY.pub`";
-
-        assertThat(checkWithPrincipals(List.of()))
-                .filteredOn(line -> line.contains("OpenSSH"))
-                .containsExactly(warning.replace("NAME", "127.0.0.1"), warning.replace("NAME", "localhost"));
+    void a_host_and_its_jump_host_pass_with_their_certificate() throws Exception {
+        var said = checkWithPrincipals(List.of("127.0.0.1", "localhost"));
+        assertThat(sessions).as(said).hasSizeGreaterThanOrEqualTo(2);
     }
 
     @Test
-    void an_ordinary_certificate_is_no_warning() throws Exception {
-        assertThat(checkWithPrincipals(List.of("127.0.0.1", "localhost"))).noneMatch(line -> line.contains("OpenSSH"));
+    void a_certificate_without_principals_fails_at_the_jump_host() throws Exception {
+        assertThat(checkWithPrincipals(List.of()))
+                .contains("jump host localhost (port PORT): its host certificate does not list localhost");
+        assertThat(sessions).isEmpty();
     }
 
-    private List<String> checkWithPrincipals(List<String> principals) throws Exception {
+    @Test
+    void a_host_does_not_pass_under_the_name_of_its_jump_host() throws Exception {
+        assertThat(checkWithPrincipals(List.of("localhost"))).contains("does not list 127.0.0.1 as a principal");
+    }
+
+    @Test
+    void the_line_to_add_is_printed_whole() throws Exception {
+        assertThat(check(List.of("localhost"), "elsewhere"))
+                .containsPattern(
+                        "add this line to \\S+known_hosts: `?\\[localhost]:\\d+ ecdsa-sha2-nistp256 AAAA\\S{135}=");
+    }
+
+    private String checkWithPrincipals(List<String> principals) throws Exception {
+        return check(principals, "*");
+    }
+
+    private String check(List<String> principals, String hostsOfAuthority) throws Exception {
         var generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         var authority = generator.generateKeyPair();
@@ -54,12 +69,14 @@ final class CheckHostKeysTest {
                 .principals(principals)
                 .sign(authority);
         var folder = ConfigurationFolder.in(temporary);
-        folder.put("known_hosts", "@cert-authority * " + PublicKeyEntry.toString(authority.getPublic()), "rw-r--r--");
+        folder.put(
+                "known_hosts",
+                "@cert-authority " + hostsOfAuthority + " " + PublicKeyEntry.toString(authority.getPublic()),
+                "rw-r--r--");
         try (var file = Files.newOutputStream(temporary.resolve("id_ed25519"))) {
             OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(generator.generateKeyPair(), "test", null, file);
         }
         try (var server = SshServer.setUpDefaultServer()) {
-            var sessions = ConcurrentHashMap.newKeySet();
             server.setHost("127.0.0.1");
             server.setKeyPairProvider(KeyPairProvider.wrap(new KeyPair(certificate, hostKey.getPrivate())));
             server.setPublickeyAuthenticator((_, _, session) -> {
@@ -76,9 +93,7 @@ final class CheckHostKeysTest {
 
             var _ = new Cli(printing, printing).run("check", "--config", config.toString());
 
-            var text = out.toString(StandardCharsets.UTF_8);
-            assertThat(sessions).as(text).hasSizeGreaterThanOrEqualTo(2);
-            return text.replace("port " + port, "port PORT").lines().toList();
+            return out.toString(StandardCharsets.UTF_8).replace("port " + port, "port PORT");
         }
     }
 }

@@ -1,21 +1,31 @@
 package dev.quorate.host.ssh;
 
-import com.hierynomus.sshj.userauth.certificate.Certificate;
+import com.hierynomus.sshj.transport.verification.KnownHostMatchers;
 import java.io.IOException;
-import java.security.PublicKey;
-import java.util.Arrays;
+import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts.HostEntry;
-import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts.KnownHostEntry;
-import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts.Marker;
 
-/// A line `[MARKER] HOSTS TYPE KEY` of a known-hosts file. `key` is in Base64.
-record KnownHostsLine(Kind kind, String hosts, String key, KnownHostEntry entry) {
+/// A line `[MARKER] HOSTS TYPE KEY` of a known-hosts file, read by OpenSSH's rules. sshj's reader is not used, because
+/// it takes patterns for regular expressions and passes over some revocations. `type` differs from the type of `key`
+/// if the line holds a certificate.
+record KnownHostsLine(int number, Kind kind, String hosts, String type, HostKey key) {
+    /// Only spaces and tabs separate words, and a NUL ends the line.
+    private static final Pattern ENTRY = Pattern.compile(
+            "[ \t]*+(?:(?<marker>@cert-authority|@revoked)[ \t]++|(?!#))(?<hosts>[^@ \t\0][^ \t\0]*+)[ \t]++"
+                    + "(?<type>[\\w@.-]++)[ \t]++(?<key>[^ \t\0]++).*",
+            Pattern.DOTALL);
+
+    /// A salt and a hash of 20 bytes each.
+    private static final Pattern HASHED_NAME = Pattern.compile("\\|1(\\|[A-Za-z0-9+/]{26}[AEIMQUYcgkosw048]=){2}");
+
+    private static final int MAX_PATTERN_LENGTH = 1022;
+
     enum Kind {
         HOST_KEY,
         AUTHORITY,
@@ -23,94 +33,62 @@ record KnownHostsLine(Kind kind, String hosts, String key, KnownHostEntry entry)
     }
 
     /// Empty for a comment or a malformed line.
-    static Stream<KnownHostsLine> of(KnownHostEntry entry) {
-        if (!(entry instanceof HostEntry)) {
-            return Stream.empty();
+    static Optional<KnownHostsLine> parse(int number, String text) {
+        var words = ENTRY.matcher(text);
+        if (!words.matches() || !areWellFormed(words.group("hosts"))) {
+            return Optional.empty();
         }
-        var words = entry.getLine().split(" ", -1);
-        var marker = Marker.fromString(words[0]);
-        if (marker == null) {
-            return Stream.of(new KnownHostsLine(Kind.HOST_KEY, words[0], words[2], entry));
-        }
-        var kind = switch (marker) {
-            case CA_CERT -> Kind.AUTHORITY;
-            case REVOKED -> Kind.REVOKED;
-        };
-        return Stream.of(new KnownHostsLine(kind, words[1], words[3], entry));
+        var marker = words.group("marker");
+        var kind = marker == null ? Kind.HOST_KEY : marker.equals("@revoked") ? Kind.REVOKED : Kind.AUTHORITY;
+        var type = words.group("type").replaceFirst("^rsa-sha2-(256|512)", "ssh-rsa");
+        return decodeKey(type, words.group("key").replaceAll("\\s", ""))
+                .map(key -> new KnownHostsLine(number, kind, words.group("hosts"), type, key));
     }
 
-    /// Matches a lowercase name as OpenSSH does: patterns ignore letter case, and one with `!` only excludes.
+    private static boolean areWellFormed(String hosts) {
+        return hosts.startsWith("|")
+                ? HASHED_NAME.matcher(hosts).matches()
+                : listPatterns(hosts).stream().allMatch(pattern -> pattern.length() <= MAX_PATTERN_LENGTH);
+    }
+
+    /// The key must have the stated type, and its Base64 must have the padding.
+    private static Optional<HostKey> decodeKey(String type, String base64) {
+        try {
+            var encoded = Base64.getDecoder().decode(base64);
+            var isIntact = Base64.getEncoder().encodeToString(encoded).equals(base64)
+                    && new Buffer.PlainBuffer(encoded).readString().equals(type);
+            return isIntact ? HostKey.read(encoded) : Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Takes a lowercase name. Patterns ignore letter case, and one with `!` only excludes.
     boolean appliesTo(String name) {
         if (hosts.startsWith("|")) {
             return hashMatches(name);
         }
-        var patterns = List.of(hosts.toLowerCase(Locale.ROOT).split(",", -1));
+        var patterns = listPatterns(hosts);
         return patterns.stream().anyMatch(pattern -> KeyType.CertUtils.matchPattern(name, pattern))
                 && patterns.stream()
                         .filter(pattern -> pattern.startsWith("!"))
                         .noneMatch(pattern -> KeyType.CertUtils.matchPattern(name, pattern.substring(1)));
     }
 
-    /// By the lax rules, letter case matters, and a pattern with `!` includes all other hosts.
-    boolean appliesLaxlyTo(String name) {
-        return hosts.startsWith("|")
-                ? hashMatches(name)
-                : Stream.of(hosts.split(",", -1))
-                        .anyMatch(pattern -> pattern.startsWith("!")
-                                ? !KeyType.CertUtils.matchPattern(name, pattern.substring(1))
-                                : KeyType.CertUtils.matchPattern(name, pattern));
-    }
-
-    /// By the lax rules, the line of an authority also pins that key as a host's own.
-    boolean acceptsLaxly(PublicKey presented) {
-        return switch (kind) {
-            case AUTHORITY ->
-                hasKey(
-                        presented instanceof Certificate<?> certificate
-                                ? certificate.getSignatureKey()
-                                : PinnedHostKeys.encodeKey(presented));
-            case HOST_KEY -> hasKey(PinnedHostKeys.encodeKey(presented));
-            case REVOKED -> false;
-        };
+    private static List<String> listPatterns(String hosts) {
+        return List.of(hosts.toLowerCase(Locale.ROOT).split(",", -1));
     }
 
     private boolean hashMatches(String name) {
         try {
-            return entry.appliesTo(name);
+            return KnownHostMatchers.createMatcher(hosts).match(name);
         } catch (IOException e) {
-            return kind == Kind.REVOKED;
+            throw new UncheckedIOException(e);
         }
     }
 
-    boolean hasKey(byte[] encoded) {
-        return key.equals(Base64.getEncoder().encodeToString(encoded));
-    }
-
-    /// Whether the line has what the host presents, or the key or the authority of that certificate.
-    boolean hasPartOf(PublicKey presented) {
-        return hasKey(PinnedHostKeys.encodeKey(presented))
-                || (presented instanceof Certificate<?> certificate
-                        && (hasKey(PinnedHostKeys.encodeKey(certificate.getKey()))
-                                || hasKey(certificate.getSignatureKey())));
-    }
-
-    /// Whether the line has a certificate of this plain key.
-    boolean hasCertificateOf(PublicKey plain) {
-        try {
-            return new Buffer.PlainBuffer(Base64.getDecoder().decode(key)).readPublicKey()
-                            instanceof Certificate<?> certificate
-                    && Arrays.equals(PinnedHostKeys.encodeKey(certificate.getKey()), PinnedHostKeys.encodeKey(plain));
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /// Returns the key types that a host may present under this line. An authority can certify any type.
-    Stream<KeyType> keyTypes() {
-        return switch (kind) {
-            case HOST_KEY -> Stream.of(entry.getType());
-            case AUTHORITY -> Stream.of(KeyType.values()).filter(type -> type.getParent() != null);
-            case REVOKED -> Stream.empty();
-        };
+    /// A certificate on a line without a marker pins nothing.
+    boolean pins(HostKey presented) {
+        return type.equals(presented.type()) && key.equals(presented);
     }
 }

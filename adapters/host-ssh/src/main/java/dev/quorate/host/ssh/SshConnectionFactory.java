@@ -3,9 +3,7 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.Clock;
 import dev.quorate.host.script.ScriptOutcome;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,16 +34,6 @@ public final class SshConnectionFactory {
 
     public void closeIdle() {
         idle.closeExcess();
-    }
-
-    /// Returns the hosts and jump hosts that were trusted so far, although OpenSSH would have refused them.
-    public synchronized List<HostKeyWarning> listHostKeyWarnings() {
-        return dialer == null
-                ? List.of()
-                : dialer.listWarnings().stream()
-                        .distinct()
-                        .sorted(Comparator.comparing(HostKeyWarning::host).thenComparingInt(HostKeyWarning::port))
-                        .toList();
     }
 
     public SshConnection newConnection(SshSettings.Login login, Purpose purpose) {

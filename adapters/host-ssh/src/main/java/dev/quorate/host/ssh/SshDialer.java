@@ -13,20 +13,17 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.SecurityProfile;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.userauth.UserAuthException;
 import org.slf4j.Logger;
@@ -51,6 +48,10 @@ final class SshDialer {
     /// The shortest time for which OpenSSH turns an address away.
     private static final Duration MIN_BLOCK_TIME = Duration.ofSeconds(15);
 
+    /// sshj has no code for this failure. The group is the host's offer, as far as it is safe to quote.
+    private static final Pattern NO_COMMON_ALGORITHM =
+            Pattern.compile("Unable to reach a settlement of \\w+: \\[.*?] and \\[([\\w@., -]{0,300})");
+
     static final String CHECK_HOST_ADVICE =
             "Check that the host is up and not frozen, and that no firewall drops my packets.";
     static final ScriptOutcome.NotSent NO_ROUTE = new ScriptOutcome.NotSent(
@@ -64,11 +65,8 @@ final class SshDialer {
     private final LoginBackoff backoff;
     private final SshKeyLoader sshKeyLoader = new SshKeyLoader();
     private final Set<String> loggedProblems = ConcurrentHashMap.newKeySet();
-    private final Map<SshSettings.Login, HostKeyWarning> warnings = new ConcurrentHashMap<>();
     private final HostKeyRecorder recorder = new HostKeyRecorder();
-
-    /// The default profile lacks algorithms, such as `ssh-rsa`, on which the login to an old host may depend.
-    private final DefaultConfig config = new DefaultConfig(SecurityProfile.LEGACY);
+    private final DefaultConfig config = SshAlgorithms.newConfig();
 
     SshDialer(Clock clock) {
         this.clock = clock;
@@ -92,20 +90,26 @@ final class SshDialer {
     /// Connects, through `jump` if there is one. `onClient` gets the client first, so that a caller that runs out of
     /// time can close it.
     Result dial(SshSettings.Login login, Optional<SshForwarder> jump, Deadline deadline, Consumer<SSHClient> onClient) {
-        PinnedHostKeys pinned;
+        KnownHostsFile knownHosts;
         try {
-            pinned = new PinnedHostKeys(
-                    Files.readString(login.knownHosts()).replace("\ufeff", ""),
-                    config.getLoggerFactory(),
-                    recorder,
-                    clock);
-        } catch (IOException | RuntimeException e) {
+            knownHosts = KnownHostsFile.read(login.knownHosts());
+        } catch (IOException e) {
             return failure(
                     Obstacle.HOST_KEY,
                     "the known-hosts file " + login.knownHosts() + " cannot be read",
                     "Put the host keys into it, one per line as ssh-keyscan prints them. Make it readable for the"
                             + " bot's user.");
         }
+        if (knownHosts.brokenRevocation().isPresent()) {
+            return failure(
+                    Obstacle.HOST_KEY,
+                    "I cannot read the revoked key in "
+                            + knownHosts.describeLine(
+                                    knownHosts.brokenRevocation().get()) + ", so I trust no host of that file",
+                    "Write it as `@revoked HOSTS TYPE KEY` on one line, without a byte order mark. If you delete the"
+                            + " line, the key is no longer revoked.");
+        }
+        var pinned = new PinnedHostKeys(knownHosts, login, recorder, clock);
         var client = new SSHClient(config);
         SshCredentials credentials;
         try {
@@ -121,15 +125,10 @@ final class SshDialer {
         var result = connect(client, login, jump, pinned, deadline)
                 .<Result>map(failure -> failure)
                 .orElseGet(() -> authenticate(client, login, credentials));
-        pinned.warning().ifPresent(warning -> warnings.put(login, warning));
         if (result instanceof Failed) {
             disconnect(client);
         }
         return result;
-    }
-
-    List<HostKeyWarning> listWarnings() {
-        return List.copyOf(warnings.values());
     }
 
     static Socket connectDirectly(Address host, int port, Deadline deadline) throws IOException {
@@ -193,8 +192,9 @@ final class SshDialer {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.of(pinned.rejection()
-                    .map(no -> backoff.recordRefusal(
-                            login, failure(Obstacle.HOST_KEY, no.why(), no.instead()), NO_LOGIN_PENALTY))
+                    .map(no -> failure(Obstacle.HOST_KEY, no.why(), no.instead()))
+                    .or(() -> findAlgorithmMismatch(e))
+                    .map(failure -> backoff.recordRefusal(login, failure, NO_LOGIN_PENALTY))
                     .orElseGet(() -> banner.reportsPenalty()
                             ? backoff.recordRefusal(login, penaltyFailure(), MIN_BLOCK_TIME)
                             : explainFailure(e, login.port())));
@@ -236,6 +236,18 @@ final class SshDialer {
         }
     }
 
+    private static Optional<Failed> findAlgorithmMismatch(Exception failure) {
+        return NO_COMMON_ALGORITHM
+                .matcher(String.valueOf(failure.getMessage()))
+                .results()
+                .findFirst()
+                .map(offer -> failure(
+                        Obstacle.LOGIN,
+                        "its sshd offers only algorithms that I do not use: " + offer.group(1),
+                        "Allow OpenSSH's default algorithms in sshd_config, and give the host an Ed25519 key with"
+                                + " `ssh-keygen -A`. Then reload sshd."));
+    }
+
     private static Failed explainFailure(Exception failure, int port) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
@@ -265,8 +277,8 @@ final class SshDialer {
         return failure(
                 Obstacle.UNREACHABLE,
                 "it closed the connection before the login",
-                "Read sshd's log on the host. Possible causes: sshd is starting or overloaded, it needs other ciphers,"
-                        + " the account is locked, or sshd blocks my address (PerSourcePenalties).");
+                "Read sshd's log on the host. Possible causes: sshd is starting or overloaded, the account is locked,"
+                        + " or sshd blocks my address (PerSourcePenalties).");
     }
 
     private static Failed penaltyFailure() {

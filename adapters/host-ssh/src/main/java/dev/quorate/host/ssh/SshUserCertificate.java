@@ -72,7 +72,7 @@ public final class SshUserCertificate {
     }
 
     boolean matchesKey(PublicKey key) {
-        return PinnedHostKeys.fingerprint(content.getKey()).equals(PinnedHostKeys.fingerprint(key));
+        return HostKey.of(content).equals(HostKey.of(key));
     }
 
     String name() {

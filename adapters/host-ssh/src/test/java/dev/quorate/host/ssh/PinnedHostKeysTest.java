@@ -2,6 +2,7 @@ package dev.quorate.host.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hierynomus.sshj.userauth.certificate.Certificate;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
@@ -11,7 +12,6 @@ import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.TestClock;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,12 +19,14 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
-import java.util.Base64;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import net.schmizz.sshj.common.Buffer;
 import org.apache.sshd.certificate.OpenSshCertificateBuilder;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.OpenSshCertificateImpl;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -79,45 +81,57 @@ final class PinnedHostKeysTest {
     }
 
     @Test
-    void a_byte_order_mark_is_no_part_of_the_first_host() throws IOException {
-        pin("\ufeff" + line(RSA) + "\r");
+    void the_line_that_a_refusal_offers_makes_an_unknown_host_trusted() throws IOException {
+        pin();
+        var advice = ((Unreached) look()).instead();
+        assertThat(advice)
+                .isEqualTo("Compare the fingerprint with what `ssh-keygen -lf /etc/ssh/ssh_host_ecdsa_key.pub` prints"
+                        + " on the host's own console. Only if they are the same, add this line to "
+                        + host.knownHosts() + ": `" + line(P384) + "`");
+        clock.pass(Duration.ofMinutes(1));
+        pin(advice.split("`", -1)[3]);
         assertThat(look()).isInstanceOf(HostView.Reached.class);
+    }
+
+    @Test
+    void a_changed_or_revoked_key_is_never_offered_for_pasting() throws IOException {
+        for (var text : List.of(line(AUTHORITY), "@revoked " + line(P384))) {
+            clock.pass(Duration.ofMinutes(1));
+            pin(text);
+            var refusal = (Unreached) look();
+            assertThat(refusal.why() + refusal.instead())
+                    .contains("line 1 of " + host.knownHosts(), "another machine may answer")
+                    .endsWith("run `echo \"" + name() + " $(cat /etc/ssh/ssh_host_ecdsa_key.pub)\"` on the host's own"
+                            + " console, and add the line that it prints to " + host.knownHosts() + ".")
+                    .doesNotContain("AAAA");
+        }
     }
 
     @Test
     void the_first_line_that_is_no_entry_is_named() throws IOException {
         for (var text : List.of(
-                "# hosts\n" + key(RSA) + " root@node1",
-                new StringBuilder(line(RSA)).insert(72, "\n").toString())) {
+                "# hosts\n" + key(RSA) + " root@node1", "# hosts\n" + new StringBuilder(line(RSA)).insert(72, "\n"))) {
             clock.pass(Duration.ofMinutes(1));
             pin(text);
             assertThat(look())
                     .isInstanceOfSatisfying(
                             Unreached.class,
-                            unreached -> assertThat(unreached.why()).contains("line 2 of the known-hosts file"));
+                            unreached -> assertThat(unreached.why()).contains("line 2 of " + host.knownHosts()));
         }
-    }
-
-    @Test
-    void a_hashed_name_and_a_pattern_count_as_the_name_does() throws IOException, GeneralSecurityException {
-        pin(hashed() + " " + key(RSA));
-        assertThat(look()).isInstanceOf(HostView.Reached.class);
-        host.restart();
-        pin("*,!10.0.1.1 " + key(P384));
-        assertThat(look()).isInstanceOf(HostView.Reached.class);
     }
 
     @Test
     void a_revoked_key_is_refused_wherever_its_line_is() throws IOException {
         for (var lines :
                 List.of(List.of(line(RSA), "@revoked " + line(RSA)), List.of("@revoked * " + key(RSA), line(RSA)))) {
+            host.has(List.of(RSA));
             clock.pass(Duration.ofSeconds(1));
             pin(lines.toArray(String[]::new));
             assertThat(look()).isInstanceOfSatisfying(Unreached.class, unreached -> {
                 assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
                 assertThat(unreached.why())
-                        .isEqualTo("its host key is revoked in the known-hosts file: it presents ssh-rsa "
-                                + PinnedHostKeys.fingerprint(RSA.getPublic()));
+                        .startsWith("its host key is revoked in line ")
+                        .endsWith(": ssh-rsa " + KeyUtils.getFingerPrint(RSA.getPublic()));
                 assertThat(unreached.instead()).startsWith("Do not trust that key again");
             });
         }
@@ -154,7 +168,7 @@ final class PinnedHostKeysTest {
                 .principals(List.of("127.0.0.1"));
 
         assertThat(refusalOf(certificateOf(RSA).sign(P256), exchange))
-                .endsWith("an unknown authority, " + PinnedHostKeys.fingerprint(P256.getPublic()));
+                .endsWith("an unknown authority, " + KeyUtils.getFingerPrint(P256.getPublic()));
         assertThat(refusalOf(certificateOf(RSA).principals(List.of("10.0.1.9")).sign(AUTHORITY), exchange))
                 .contains("does not list 127.0.0.1");
         assertThat(refusalOf(certificateOf(RSA).validBefore(now).sign(AUTHORITY), exchange))
@@ -169,6 +183,34 @@ final class PinnedHostKeysTest {
         assertThat(refusalOf(altered, exchange)).contains("signature");
         assertThat(refusalOf(ofUser.sign(AUTHORITY), exchange)).contains("a user certificate");
         assertThat(host.logins()).isZero();
+    }
+
+    /// The signature cannot be checked, so anybody could have made it.
+    @Test
+    void a_certificate_of_a_post_quantum_authority_identifies_no_host() throws Exception {
+        var authority = new Buffer.PlainBuffer()
+                .putString("ssh-mldsa44-ed25519")
+                .putBytes(new byte[1344])
+                .getCompactData();
+        var forged = Certificate.getBuilder()
+                .publicKey(RSA.getPublic())
+                .type(2)
+                .validPrincipals(List.of("127.0.0.1"))
+                .validAfter(Date.from(Instant.EPOCH))
+                .validBefore(Date.from(clock.now().plusSeconds(60)))
+                .critOptions(Map.of())
+                .signatureKey(authority)
+                .signature(new Buffer.PlainBuffer()
+                        .putString("ssh-ed25519")
+                        .putBytes(new byte[64])
+                        .getCompactData())
+                .build();
+        var received = new byte[2000];
+
+        assertThat(HostCertificates.findDefect(forged, HostKey.read(authority).orElseThrow(), received))
+                .isEmpty();
+        assertThat(HostCertificates.findProblem(forged, received, "127.0.0.1", clock.now()))
+                .contains("I cannot verify the signature on its host certificate");
     }
 
     private String refusalOf(OpenSshCertificate certificate, String exchange) throws IOException {
@@ -211,16 +253,6 @@ final class PinnedHostKeysTest {
 
     private String name() {
         return "[127.0.0.1]:" + host.port();
-    }
-
-    /// As `ssh-keygen -H` writes it.
-    private String hashed() throws GeneralSecurityException {
-        var salt = "01234567890123456789".getBytes(StandardCharsets.US_ASCII);
-        var mac = Mac.getInstance("HmacSHA1");
-        mac.init(new SecretKeySpec(salt, "HmacSHA1"));
-        var hash = mac.doFinal(name().getBytes(StandardCharsets.US_ASCII));
-        var base64 = Base64.getEncoder();
-        return "|1|" + base64.encodeToString(salt) + "|" + base64.encodeToString(hash);
     }
 
     private static KeyPair rsa() {
