@@ -143,21 +143,25 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
     /// Returns where the value starts: after `=`, `:` or `=>`, a list's `[` and a quote. Blanks or a list's comma alone
     /// separate only a flag from its value.
     private static int findValueStart(String text, int nameEnd, boolean isFlag) {
-        var sign = TextScan.skipWhile(text, nameEnd, c -> TextScan.isBlank(c) || isQuote(c) || c == '\\');
+        var sign = TextScan.skipWhile(text, nameEnd, c -> TextScan.isBlank(c) || isQuoting(c));
         if (TextScan.hasCharAt(text, sign, '=') || TextScan.hasCharAt(text, sign, ':')) {
             var after = TextScan.skipWhile(text, sign, c -> c == '=' || c == ':' || c == '>');
             var isEmpty = after == nameEnd + 1 && text.charAt(sign) == '=' && TextScan.hasCharAt(text, after, ' ');
             return isEmpty ? -1 : skipOpening(text, TextScan.skipWhile(text, after, TextScan::isBlank));
         }
         var next =
-                TextScan.skipWhile(text, sign, c -> c <= ' ' || c == '\u00a0' || c == '\\' || c == ',' || isQuote(c));
+                TextScan.skipWhile(text, sign, c -> c <= ' ' || c == '\u00a0' || c == ',' || isQuoting(c));
         if (isFlag) {
             var isNextFlag = TextScan.hasCharAt(text, next, '-') || text.startsWith(", ", nameEnd);
             return next == nameEnd || isNextFlag ? -1 : next;
         }
+        return next > nameEnd && !TextScan.isBlank(text.charAt(nameEnd)) ? findValueOfField(text, next) : -1;
+    }
+
+    private static int findValueOfField(String text, int at) {
         for (var field : VALUE_FIELDS) {
-            if (next > nameEnd && text.startsWith(field, next) && !TextScan.isBlank(text.charAt(nameEnd))) {
-                var colon = TextScan.skipWhile(text, next + field.length(), c -> isQuote(c) || c == '\\');
+            if (text.startsWith(field, at)) {
+                var colon = TextScan.skipWhile(text, at + field.length(), Assignment::isQuoting);
                 return TextScan.hasCharAt(text, colon, ':') ? findValueStart(text, colon, false) : -1;
             }
         }
@@ -177,6 +181,10 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
 
     private static boolean isNamePart(int c) {
         return TextScan.isTokenPart(c) || c == '.';
+    }
+
+    private static boolean isQuoting(int c) {
+        return isQuote(c) || c == '\\';
     }
 
     private static boolean isQuote(int c) {
