@@ -149,8 +149,7 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
             var isEmpty = after == nameEnd + 1 && text.charAt(sign) == '=' && TextScan.hasCharAt(text, after, ' ');
             return isEmpty ? -1 : skipOpening(text, TextScan.skipWhile(text, after, TextScan::isBlank));
         }
-        var next =
-                TextScan.skipWhile(text, sign, c -> c <= ' ' || c == '\u00a0' || c == ',' || isQuoting(c));
+        var next = TextScan.skipWhile(text, sign, c -> c <= ' ' || c == '\u00a0' || c == ',' || isQuoting(c));
         if (isFlag) {
             var isNextFlag = TextScan.hasCharAt(text, next, '-') || text.startsWith(", ", nameEnd);
             return next == nameEnd || isNextFlag ? -1 : next;

@@ -134,11 +134,14 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
     private static boolean refersToVariable(Assignment found) {
         return found.valueBeginsWith("${")
                 || found.valueBeginsWith("$(")
-                || (found.valueBeginsWith("$") && Assignment.isVariable(found.value().substring(1)));
+                || (found.valueBeginsWith("$")
+                        && Assignment.isVariable(found.value().substring(1)));
     }
 
     private static boolean isFile(Assignment found) {
-        return found.valueBeginsWith("/") || found.value().endsWith(".pem") || found.value().endsWith(".key");
+        return found.valueBeginsWith("/")
+                || found.value().endsWith(".pem")
+                || found.value().endsWith(".key");
     }
 
     private static boolean isPlainWord(String token) {

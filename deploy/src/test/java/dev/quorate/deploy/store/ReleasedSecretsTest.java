@@ -6,10 +6,12 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PlanPlainText;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Version 0.8.0 expanded a unit's variables into its plans.
+@Tag("programs")
 final class ReleasedSecretsTest {
     @TempDir
     Path folder;
