@@ -18,7 +18,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private final HikariDataSource pool;
     private final SchemaMigrator schema;
     private final LeaseTable leases;
-    private final Optional<SharedSigningKey> key;
+    private final SharedSigningKey key;
     private final RowSigner signatures;
     private final String owner;
     private final LeaseTiming timing;
@@ -32,7 +32,7 @@ public final class LeaseCandidate implements AutoCloseable {
             PostgresqlAddress address,
             HikariDataSource pool,
             SchemaMigrator schema,
-            Optional<SharedSigningKey> key,
+            SharedSigningKey key,
             String owner,
             LeaseTiming timing,
             MonotonicClock monotonic) {
@@ -41,20 +41,20 @@ public final class LeaseCandidate implements AutoCloseable {
         this.schema = schema;
         this.leases = new LeaseTable(Jdbi.create(pool));
         this.key = key;
-        this.signatures = RowSigner.withKey(key.map(SharedSigningKey::secret));
+        this.signatures = RowSigner.withKey(key.secret());
         this.owner = owner;
         this.timing = timing;
         this.monotonic = monotonic;
     }
 
     /// Creates the tables in an empty database. Refuses one that is not a store, that a newer Quorate wrote, that is
-    /// signed with another key, or whose server may lose acknowledged writes.
+    /// not signed with this key, or whose server may lose acknowledged writes.
     ///
     /// - `owner`: a name that distinguishes this bot from the others
     public static LeaseCandidate connect(
             PostgresqlAddress address,
             String password,
-            Optional<SharedSigningKey> key,
+            SharedSigningKey key,
             String owner,
             LeaseTiming timing,
             MonotonicClock monotonic) {
@@ -65,7 +65,7 @@ public final class LeaseCandidate implements AutoCloseable {
                 PostgresqlConnections.requireDurability(address, pool);
                 schema.createOrCheckSchema();
                 var candidate = new LeaseCandidate(address, pool, schema, key, owner, timing, monotonic);
-                candidate.requireSameKey();
+                candidate.requireSigned();
                 return candidate;
             } catch (SQLException | RuntimeException e) {
                 pool.close();
@@ -119,7 +119,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private synchronized Optional<PostgresqlAuditRecord> tryTakeOver(LeaseTable.Row row) {
         try {
             schema.createOrCheckSchema();
-            requireSameKey();
+            requireSigned();
             var began = monotonic.elapsedAtMost();
             if (!leases.tryAcquire(row, owner, timing.lease())) {
                 return Optional.empty();
@@ -132,19 +132,14 @@ public final class LeaseCandidate implements AutoCloseable {
         }
     }
 
-    /// Tables created by an older version name no key, so they are not checked.
-    private void requireSameKey() {
-        if (schema.isCurrent()) {
-            new SigningTable(address.toString(), Jdbi.create(pool), signatures).requireSameKey();
-        }
+    private void requireSigned() {
+        new SigningTable(address.toString(), Jdbi.create(pool), signatures).claim(key);
     }
 
     private PostgresqlAuditRecord openAsLeader(LeaderLease lease) throws SQLException {
         try {
             schema.migrate();
-            var record = new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
-            key.ifPresent(record::signIfUnsigned);
-            return record;
+            return new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
         } catch (SQLException | RuntimeException e) {
             lease.release();
             throw e;

@@ -72,6 +72,12 @@ record LeaseTable(Jdbi database) {
                 .one();
     }
 
+    /// Ends the leader's right to write, and locks the row until the commit. The owner stays, so that the next bot
+    /// waits until that leader has stopped acting.
+    static void fence(Handle transaction) {
+        transaction.execute("update lease set epoch = epoch + 1 where name = 'bot'");
+    }
+
     /// Checks the holder in a write transaction and locks the row until the commit. So no other owner can take over in
     /// between, and one bot's writes are serialized.
     static boolean isHeld(Handle transaction, Holder holder) {

@@ -2,7 +2,7 @@ package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
-import dev.quorate.store.file.SignedMarker;
+import dev.quorate.store.file.SharedSigningKey;
 import dev.quorate.store.table.NulReplacer;
 import dev.quorate.store.table.RowSigner;
 import dev.quorate.store.table.SealTable;
@@ -31,28 +31,20 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
     }
 
     /// Opens the store read-only, so `append` is refused. Serves records of past runs, even while bots write.
-    ///
-    /// - `secret`: the bots' signing key; without it, signatures cannot be verified
     public static PostgresqlAuditRecord openForReading(
-            PostgresqlAddress address, String password, Optional<String> secret) {
+            PostgresqlAddress address, String password, SharedSigningKey key) {
         return PostgresqlErrors.runTranslating(address, () -> {
             var pool = PostgresqlConnections.openPool(address, password, true);
             try {
-                var schema = SchemaMigrator.ofPostgresql(address.toString(), pool);
-                var signatures = schema.checkReadable() ? RowSigner.withKey(secret) : RowSigner.none();
-                if (signatures.hasKey()) {
-                    new SigningTable(address.toString(), Jdbi.create(pool), signatures).requireSameKey();
-                }
+                var _ = SchemaMigrator.ofPostgresql(address.toString(), pool).checkReadable();
+                var signatures = RowSigner.withKey(key.secret());
+                new SigningTable(address.toString(), Jdbi.create(pool), signatures).requireSigned(key);
                 return new PostgresqlAuditRecord(address, pool, signatures, Optional.empty());
             } catch (SQLException | RuntimeException e) {
                 pool.close();
                 throw PostgresqlErrors.translate(address, e);
             }
         });
-    }
-
-    void signIfUnsigned(SignedMarker marker) {
-        signIfUnsigned(address.toString(), marker, lease()::renew);
     }
 
     /// The lease by which this bot leads.

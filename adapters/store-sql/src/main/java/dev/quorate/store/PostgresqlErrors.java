@@ -46,7 +46,7 @@ final class PostgresqlErrors {
             case "53300" -> " cannot be opened: the server has no connection left";
             case "42501" -> " cannot be used: the user lacks a privilege; let it own the database";
             case "42703", "42P01" ->
-                " has the tables of an older Quorate; they are brought up to date when a bot of this version leads";
+                " has the tables of an older Quorate; stop all bots, and run `quorate record sign`";
             case "25006" -> " cannot be written: the server is read-only, so it may be a replica";
             case "57014" -> " hit the statement timeout: the server is overloaded, or the audit record is very large";
             case "25P03" -> " cannot be written: this bot stalled during a write";

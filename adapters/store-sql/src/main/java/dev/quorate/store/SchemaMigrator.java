@@ -79,10 +79,6 @@ final class SchemaMigrator {
         return steps.pending().length == 0;
     }
 
-    boolean isCurrent() {
-        return flyway.info().pending().length == 0;
-    }
-
     private void requireNotNewer(MigrationInfoService steps) {
         if (Arrays.stream(steps.all()).anyMatch(step -> FUTURE_STATES.contains(step.getState()))) {
             throw new StoreException("the store " + storeName

@@ -12,7 +12,6 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.store.file.RecordBookmark;
-import dev.quorate.store.file.SignedMarker;
 import dev.quorate.store.table.DeliveryTable;
 import dev.quorate.store.table.OutboxBacklog;
 import dev.quorate.store.table.OutboxTables;
@@ -23,7 +22,6 @@ import dev.quorate.store.table.RunHeading;
 import dev.quorate.store.table.RunTables;
 import dev.quorate.store.table.SealTable;
 import dev.quorate.store.table.SealedEvent;
-import dev.quorate.store.table.SigningTable;
 import dev.quorate.store.table.StoreLabel;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -82,15 +80,6 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
     /// Copies all tables, as they were at one moment, into an empty SQLite file.
     abstract void copyInto(Path file) throws SQLException;
-
-    /// Call this once before any other write; see [SigningTable]. `beforePage` runs often, because signing can take a
-    /// while.
-    void signIfUnsigned(String store, SignedMarker marker, Runnable beforePage) {
-        new SigningTable(store, database, signatures).signIfUnsigned(marker, page -> {
-            beforePage.run();
-            return write(page);
-        });
-    }
 
     @Override
     public RunEntry append(RunId run, long after, Instant at, RunEvent event, NoticeFactory notices) {
@@ -278,9 +267,6 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     /// Describes the first event since the last call that no bot wrote. Such an event does not count, and nothing can
     /// be written after it.
     public synchronized Optional<String> findForgedEvent() {
-        if (!signatures.hasKey()) {
-            return Optional.empty();
-        }
         var scan = queryKeepingLease(() -> seals.findForgedAfter(checkedUpTo));
         checkedUpTo = scan.to();
         return scan.forged();

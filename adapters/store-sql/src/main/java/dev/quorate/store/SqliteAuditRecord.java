@@ -7,6 +7,7 @@ import dev.quorate.store.file.SigningKeyFile;
 import dev.quorate.store.file.StoreDisk;
 import dev.quorate.store.file.WriterLock;
 import dev.quorate.store.table.RowSigner;
+import dev.quorate.store.table.SigningTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -68,9 +69,9 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         var key = SigningKeyFile.loadOrCreate(file);
         var pool = SqliteFile.openPool(source, false);
         try {
-            var record = new SqliteAuditRecord(file, pool, RowSigner.withKey(key.secret()), Optional.of(writerLock));
-            record.signIfUnsigned(file.toString(), key, () -> {});
-            return record;
+            var signatures = RowSigner.withKey(key.secret());
+            new SigningTable(file.toString(), Jdbi.create(pool), signatures).signFileIfUnsigned(key);
+            return new SqliteAuditRecord(file, pool, signatures, Optional.of(writerLock));
         } catch (RuntimeException e) {
             pool.close();
             throw e;
@@ -83,8 +84,8 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         try {
             var source = SqliteFile.openForReading(file);
             var schema = SchemaMigrator.ofSqlite(file, source);
-            var signatures =
-                    schema.checkReadable() ? RowSigner.withKey(SigningKeyFile.readIfReadable(file)) : RowSigner.none();
+            var key = schema.checkReadable() ? SigningKeyFile.readIfReadable(file) : Optional.<String>empty();
+            var signatures = key.map(RowSigner::withKey).orElseGet(RowSigner::none);
             return new SqliteAuditRecord(file, SqliteFile.openPool(source, true), signatures, Optional.empty());
         } catch (IOException | SQLException | RuntimeException e) {
             throw SqliteErrors.translate(file, e);

@@ -76,11 +76,11 @@ public record StoreRestorer(StoreBackup backup) {
     /// Fills a database that has no runs, in one transaction.
     ///
     /// - `secret`: the bots' key, which must be the backup's
-    public void restoreTo(PostgresqlAddress address, String password, Optional<String> secret) {
+    public void restoreTo(PostgresqlAddress address, String password, String secret) {
         try (var copy = backup.stageCopy(Path.of(System.getProperty("java.io.tmpdir")));
                 var pool = PostgresqlErrors.runTranslating(
                         address, () -> PostgresqlConnections.openPool(address, password, false))) {
-            if (copy.isSigned() && !StoreBackup.readKey(backup.file()).equals(secret)) {
+            if (copy.isSigned() && !StoreBackup.readKey(backup.file()).equals(Optional.of(secret))) {
                 throw new StoreException("I restored nothing: the backup is signed with another key than"
                         + " store-key-file. Copy " + backup.keyFile() + " there, for each bot.");
             }

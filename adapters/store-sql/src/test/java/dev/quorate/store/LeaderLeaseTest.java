@@ -46,8 +46,8 @@ final class LeaderLeaseTest {
     void begin(Postgres shared) {
         postgres = shared;
         address = postgres.database();
-        ada = LeaseCandidate.connect(address, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime);
-        bob = LeaseCandidate.connect(address, Postgres.PASSWORD, Optional.empty(), "bob", TIMING, bobsTime);
+        ada = LeaseCandidate.connect(address, Postgres.PASSWORD, Postgres.KEY, "ada", TIMING, adasTime);
+        bob = LeaseCandidate.connect(address, Postgres.PASSWORD, Postgres.KEY, "bob", TIMING, bobsTime);
     }
 
     @AfterEach
@@ -169,8 +169,7 @@ final class LeaderLeaseTest {
     @RealDeadlines
     void a_leader_with_a_long_lease_may_stall_longer_in_a_write() {
         var timing = LeaseTiming.of(Duration.ofMinutes(5));
-        try (var patient =
-                LeaseCandidate.connect(address, Postgres.PASSWORD, Optional.empty(), "cy", timing, adasTime)) {
+        try (var patient = LeaseCandidate.connect(address, Postgres.PASSWORD, Postgres.KEY, "cy", timing, adasTime)) {
             var journal = begun(patient);
 
             journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada", ""), _ -> {
@@ -229,12 +228,7 @@ final class LeaderLeaseTest {
     @Test
     void the_longer_of_two_leases_is_waited_for() {
         try (var patient = LeaseCandidate.connect(
-                address,
-                Postgres.PASSWORD,
-                Optional.empty(),
-                "patient",
-                LeaseTiming.of(Duration.ofMinutes(1)),
-                adasTime)) {
+                address, Postgres.PASSWORD, Postgres.KEY, "patient", LeaseTiming.of(Duration.ofMinutes(1)), adasTime)) {
             assertThat(patient.tryAcquireLease()).isPresent();
             assertThat(bob.tryAcquireLease()).isEmpty();
             bobsTime.advance(TAKEOVER.plusSeconds(30));
@@ -318,7 +312,7 @@ final class LeaderLeaseTest {
     @Test
     void readers_need_no_lease_and_change_nothing() {
         begun();
-        try (var reader = PostgresqlAuditRecord.openForReading(address, Postgres.PASSWORD, Optional.empty())) {
+        try (var reader = PostgresqlAuditRecord.openForReading(address, Postgres.PASSWORD, Postgres.KEY)) {
             assertThat(reader.entries(RUN)).hasSize(1);
             var digest = new EventSamples(1).proposed().request().plan().digest();
             assertThat(reader.findRunsByDigest(digest.brief())).containsExactly(RUN);
@@ -361,12 +355,12 @@ final class LeaderLeaseTest {
     void the_database_of_another_program_and_one_that_is_not_there_are_refused() {
         var other = postgres.database();
         postgres.sql(other.database(), "create table invoice (id integer)");
-        assertThatThrownBy(() ->
-                        LeaseCandidate.connect(other, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
+        assertThatThrownBy(
+                        () -> LeaseCandidate.connect(other, Postgres.PASSWORD, Postgres.KEY, "ada", TIMING, adasTime))
                 .hasMessage("the store " + other + " is a database of another program");
         var missing = postgres.address("nowhere");
-        assertThatThrownBy(() ->
-                        LeaseCandidate.connect(missing, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
+        assertThatThrownBy(
+                        () -> LeaseCandidate.connect(missing, Postgres.PASSWORD, Postgres.KEY, "ada", TIMING, adasTime))
                 .hasMessage("the store " + missing
                         + " cannot be opened: there is no database of that name; create it first");
     }

@@ -2,7 +2,6 @@ package dev.quorate.store;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Opens a fresh PostgreSQL journal on each call, as the only bot. Its clock is frozen, so its lease never ends.
@@ -23,7 +22,7 @@ final class LoneBot implements AutoCloseable {
         var leaseCandidate = LeaseCandidate.connect(
                 address,
                 Postgres.PASSWORD,
-                Optional.empty(),
+                Postgres.KEY,
                 "lone bot",
                 LeaseTiming.of(LeaseTiming.DEFAULT_LEASE),
                 new SettableMonotonicClock());

@@ -2,9 +2,11 @@ package dev.quorate.store;
 
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
+import dev.quorate.store.file.SharedSigningKey;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +19,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// forbidden, the tests fail with PostgreSQL's own error.
 public final class Postgres implements AutoCloseable {
     public static final String PASSWORD = "not asked for on loopback";
+
+    /// For tests in which it does not matter whether a bot has seen its database signed.
+    static final SharedSigningKey KEY =
+            new SharedSigningKey("a key that all bots have in common", Path.of("target", "quorate.signed"));
 
     private static final AtomicInteger MADE = new AtomicInteger();
 

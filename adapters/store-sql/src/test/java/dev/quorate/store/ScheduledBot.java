@@ -23,7 +23,7 @@ final class ScheduledBot implements AutoCloseable {
     private Duration wakes = Duration.ZERO;
 
     ScheduledBot(PostgresqlAddress address, String name, MonotonicClock clock) {
-        leaseCandidate = LeaseCandidate.connect(address, Postgres.PASSWORD, Optional.empty(), name, TIMING, clock);
+        leaseCandidate = LeaseCandidate.connect(address, Postgres.PASSWORD, Postgres.KEY, name, TIMING, clock);
     }
 
     void beginAt(Duration time) {

@@ -46,9 +46,9 @@ final class StandbyStoreTest {
         var address = postgres.database();
         var leaseTiming = LeaseTiming.of(Duration.ofSeconds(15));
         ada = LeaseCandidate.connect(
-                address, Postgres.PASSWORD, Optional.empty(), "ada", leaseTiming, new SettableMonotonicClock());
+                address, Postgres.PASSWORD, Postgres.KEY, "ada", leaseTiming, new SettableMonotonicClock());
         bob = LeaseCandidate.connect(
-                address, Postgres.PASSWORD, Optional.empty(), "bob", leaseTiming, new SettableMonotonicClock());
+                address, Postgres.PASSWORD, Postgres.KEY, "bob", leaseTiming, new SettableMonotonicClock());
         leading = ada.tryAcquireLease().orElseThrow();
         leading.append(RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
     }

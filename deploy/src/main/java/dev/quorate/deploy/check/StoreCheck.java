@@ -41,11 +41,6 @@ final class StoreCheck {
                     "check the database server; if the database is new, the first start of the bot creates its"
                             + " tables"));
         }
-        if (store.key().isEmpty()) {
-            lines.add(CheckLine.warn(
-                    "store: anybody who can write to the database can request and approve plans as any person",
-                    "set store-key-file, with the same key for all bots; create a key with `openssl rand -hex 32`"));
-        }
         lines.add(checkSpace(nearestExistingPath(store.folder())));
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
@@ -32,7 +33,7 @@ final class StoreSection {
             return new StoreSettings.Postgresql(
                     PostgresqlUrlParser.parse(field, text),
                     SecretFile.of(top.require("store-password-file", "store-password"), "store-password"),
-                    top.find("store-key-file").map(StoreSection::readKeyFile),
+                    readKeyFile(top.find("store-key-file").orElseThrow(() -> missingKeyFileError(top, field))),
                     top.read("store-folder", at -> at.asPath(DEFAULT_FOLDER), Path.of(DEFAULT_FOLDER)),
                     top.read("store-lease", StoreSection::readLease, LeaseTiming.DEFAULT_LEASE));
         }
@@ -44,6 +45,14 @@ final class StoreSection {
             throw field.error("the file is missing; write " + EXAMPLE);
         }
         return new StoreSettings.Sqlite(field.asPath(path, EXAMPLE));
+    }
+
+    /// `set -C` keeps the command from overwriting a key whose line was only lost from the configuration.
+    private static ConfigException missingKeyFileError(YamlSection top, YamlField store) {
+        return top.missingKeyError("the key store-key-file is missing, so anybody who can write to the database could"
+                + " approve plans; run (umask 077; set -C; openssl rand -hex 32 > " + store.asPath("store-key", EXAMPLE)
+                + "), give that file to the user of each bot, and write store-key-file: store-key. If the database is"
+                + " not new, stop all bots and run quorate record sign");
     }
 
     /// Refuses a short key, because anybody who can read the database could brute-force it.

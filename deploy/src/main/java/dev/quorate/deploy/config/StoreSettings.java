@@ -5,7 +5,6 @@ import dev.quorate.store.PostgresqlAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 
 /// The location of the audit record and of a bot's own files.
 public sealed interface StoreSettings {
@@ -22,9 +21,8 @@ public sealed interface StoreSettings {
 
     /// One database for several bots.
     ///
-    /// - `key`: the bots' signing key; without it, anybody who can write the database can impersonate anybody
+    /// - `key`: the bots' signing key, which keeps whoever can write the database from approving plans
     /// - `lease`: how long a bot stays leader without reaching the database
-    record Postgresql(
-            PostgresqlAddress address, SecretFile password, Optional<SecretFile> key, Path folder, Duration lease)
+    record Postgresql(PostgresqlAddress address, SecretFile password, SecretFile key, Path folder, Duration lease)
             implements StoreSettings {}
 }

@@ -23,7 +23,6 @@ import dev.quorate.deploy.config.ChatSettings;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
-import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.record.PageRunTexts;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.store.StoreRollbackCheck;
@@ -178,13 +177,6 @@ final class Bot {
             engine.announce(
                     "Drill: `allow-as` is on, so root can speak as anybody in the terminal chat, and approve a plan"
                             + " alone.");
-        }
-        if (configuration.store() instanceof StoreSettings.Postgresql shared
-                && shared.key().isEmpty()) {
-            LOG.warn("there is no store-key-file: whoever can write the database can speak and vote as anybody");
-            engine.announce(
-                    "Anybody who can write to my database can send commands and approve plans as any person, because"
-                            + " there is no store-key-file. Configure the same store-key-file for all bots.");
         }
         for (var cluster : configuration.clusters()) {
             cluster.snapshots()

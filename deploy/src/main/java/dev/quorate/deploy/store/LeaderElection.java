@@ -7,14 +7,8 @@ import dev.quorate.store.LeaderLease;
 import dev.quorate.store.LeaseCandidate;
 import dev.quorate.store.LeaseTiming;
 import dev.quorate.store.PostgresqlAuditRecord;
-import dev.quorate.store.file.SharedSigningKey;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -43,29 +37,10 @@ public final class LeaderElection implements AutoCloseable {
         this.leaseCandidate = LeaseCandidate.connect(
                 store.address(),
                 OpenStore.readSecret(store.password()),
-                store.key().map(key -> new SharedSigningKey(OpenStore.readSecret(key), signedMarkerFile(store))),
+                OpenStore.readSharedKey(store),
                 processName(),
                 LeaseTiming.of(store.lease()),
                 new SystemMonotonicClock(clock));
-        try {
-            makeFolder(store.folder());
-        } catch (StoreException e) {
-            leaseCandidate.close();
-            throw e;
-        }
-    }
-
-    private static Path signedMarkerFile(StoreSettings.Postgresql store) {
-        return store.folder()
-                .resolve(URLEncoder.encode(store.address().database(), StandardCharsets.UTF_8) + ".signed");
-    }
-
-    private static void makeFolder(Path folder) {
-        try {
-            Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new StoreException("the folder " + folder + " cannot be created; write another store-folder", e);
-        }
     }
 
     private static String processName() {

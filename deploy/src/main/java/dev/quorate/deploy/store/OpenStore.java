@@ -9,11 +9,15 @@ import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.StoreBackup;
 import dev.quorate.store.StoreRestorer;
+import dev.quorate.store.StoreSigner;
 import dev.quorate.store.file.RevisionFiles;
+import dev.quorate.store.file.SharedSigningKey;
 import dev.quorate.store.file.SpoolFolder;
 import dev.quorate.store.file.StoreDisk;
 import dev.quorate.store.table.RecordVerification;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -51,8 +55,9 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
     public static SqlAuditRecord openReadOnly(StoreSettings store) {
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> SqliteAuditRecord.openForReading(file);
-            case StoreSettings.Postgresql(var address, var password, var key, _, _) ->
-                PostgresqlAuditRecord.openForReading(address, readSecret(password), key.map(OpenStore::readSecret));
+            case StoreSettings.Postgresql shared ->
+                PostgresqlAuditRecord.openForReading(
+                        shared.address(), readSecret(shared.password()), readSharedKey(shared));
         };
     }
 
@@ -60,7 +65,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
     public static Optional<String> readSigningKey(StoreSettings store) {
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> StoreBackup.readKey(file);
-            case StoreSettings.Postgresql shared -> shared.key().map(OpenStore::readSecret);
+            case StoreSettings.Postgresql shared -> Optional.of(readSecret(shared.key()));
         };
     }
 
@@ -69,7 +74,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> restore.restoreTo(file);
             case StoreSettings.Postgresql shared -> {
-                restore.restoreTo(shared.address(), readSecret(shared.password()), readSigningKey(shared));
+                restore.restoreTo(shared.address(), readSecret(shared.password()), readSecret(shared.key()));
                 yield Optional.empty();
             }
         };
@@ -86,6 +91,15 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
     /// Whether the bot may still act on clusters and hosts.
     public boolean mayChangeClusters() {
         return lease.map(LeaderLease::isHeld).orElse(true);
+    }
+
+    public static StoreSigner signerFor(StoreSettings.Postgresql store) {
+        return new StoreSigner(store.address(), readSecret(store.password()), readSharedKey(store));
+    }
+
+    static SharedSigningKey readSharedKey(StoreSettings.Postgresql store) {
+        var marker = URLEncoder.encode(store.address().database(), StandardCharsets.UTF_8) + ".signed";
+        return new SharedSigningKey(readSecret(store.key()), store.folder().resolve(marker));
     }
 
     static String readSecret(SecretFile secret) {

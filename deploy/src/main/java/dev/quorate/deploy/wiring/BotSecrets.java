@@ -26,7 +26,7 @@ final class BotSecrets {
         var files = new ArrayList<SecretFile>();
         if (configuration.store() instanceof StoreSettings.Postgresql postgresql) {
             files.add(postgresql.password());
-            postgresql.key().ifPresent(files::add);
+            files.add(postgresql.key());
         }
         configuration.http().ifPresent(http -> files.addAll(http.tokens().files()));
         files.addAll(configuration.paging().secrets());

@@ -368,9 +368,11 @@ final class CheckRunnerTest {
 
     @Test
     void a_postgresql_that_is_not_there_fails_the_check() throws InterruptedException {
-        folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
-                "store: sqlite:quorate.db",
-                "store: postgresql://quorate@127.0.0.1:1/quorate\nstore-password-file: etcd-password"));
+        folder.write(ConfigurationFolder.CONSOLE_ONLY.replace("store: sqlite:quorate.db", """
+            store: postgresql://quorate@127.0.0.1:1/quorate
+            store-password-file: etcd-password
+            store-key-file: store-key\
+            """));
         assertThat(lines())
                 .contains(
                         "fail  store: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the server"

@@ -91,9 +91,11 @@ final class MainTest {
 
     @Test
     void serve_says_that_there_is_no_postgresql_and_opens_nothing_else() {
-        config = folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
-                        "store: sqlite:quorate.db",
-                        "store: postgresql://quorate@127.0.0.1:1/quorate\nstore-password-file: etcd-password"))
+        config = folder.write(ConfigurationFolder.CONSOLE_ONLY.replace("store: sqlite:quorate.db", """
+            store: postgresql://quorate@127.0.0.1:1/quorate
+            store-password-file: etcd-password
+            store-key-file: store-key\
+            """))
                 .toString();
         assertThat(quorate("serve", "--config", config)).isEqualTo(1);
         assertThat(err())

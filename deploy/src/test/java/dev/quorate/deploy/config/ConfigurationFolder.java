@@ -50,13 +50,15 @@ public record ConfigurationFolder(Path folder) {
           console: {socket: chat.sock}
         """;
 
+    public static final String STORE_KEY = "the same secret for all bots on one database";
+
     private static final List<String> SECRETS = List.of(
             "bot.key", "etcd-password", "id_ed25519", "slack-bot", "slack-app", "slack-signing", "discord-token");
 
     public static ConfigurationFolder in(Path folder) {
         var made = new ConfigurationFolder(folder);
         SECRETS.forEach(name -> made.put(name, "secret of " + name + "\n", "rw-------"));
-        made.put("store-key", "the same secret for all bots on one database\n", "rw-------");
+        made.put("store-key", STORE_KEY + "\n", "rw-------");
         List.of("ca.pem", "bot.pem", "known_hosts").forEach(name -> made.put(name, "public\n", "rw-r--r--"));
         return made;
     }

@@ -186,7 +186,8 @@ final class ConfigurationTest {
     private StoreSettings postgresql(String address, String more) {
         return read(ConfigurationFolder.WHOLE.replace(
                         "store: sqlite:quorate.db\n",
-                        "store: " + address + "\nstore-password-file: etcd-password\n" + more))
+                        "store: " + address + "\nstore-password-file: etcd-password\nstore-key-file: store-key\n"
+                                + more))
                 .store();
     }
 

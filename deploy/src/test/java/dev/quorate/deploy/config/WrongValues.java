@@ -13,6 +13,7 @@ final class WrongValues {
 
     static Stream<Case> ofStore() {
         var store = "sqlite:quorate.db";
+        var keyed = "postgresql://me@host/db\nstore-password-file: etcd-password\nstore-key-file: store-key";
         var database = "1: store: not a database URL; write postgresql://user@host/database";
         return Stream.of(
                 wrong(store, "mysql:x", "1: store: unknown kind of store; write sqlite:/var/lib/quorate/quorate.db"),
@@ -42,6 +43,13 @@ final class WrongValues {
                         "1: the key store-password-file is missing; write store-password-file: store-password"),
                 wrong(
                         store,
+                        "postgresql://me@host/db\nstore-password-file: etcd-password",
+                        "1: the key store-key-file is missing, so anybody who can write to the database could approve"
+                                + " plans; run (umask 077; set -C; openssl rand -hex 32 > store-key), give that file to"
+                                + " the user of each bot, and write store-key-file: store-key. If the database is not"
+                                + " new, stop all bots and run quorate record sign"),
+                wrong(
+                        store,
                         "postgresql://me@host/db?socketFactory=x",
                         "1: store: unknown option socketFactory; write one of sslmode, sslrootcert"),
                 wrong(
@@ -51,12 +59,12 @@ final class WrongValues {
                                 + " verify-full"),
                 wrong(
                         store,
-                        "postgresql://me@host/db\nstore-password-file: etcd-password\nstore-lease: 9s",
-                        "3: store-lease: too short or too long; write a time from 10s to 5m"),
+                        keyed + "\nstore-lease: 9s",
+                        "4: store-lease: too short or too long; write a time from 10s to 5m"),
                 wrong(
                         store,
-                        "postgresql://me@host/db\nstore-password-file: etcd-password\nstore-lease: 2h",
-                        "3: store-lease: too short or too long; write a time from 10s to 5m"),
+                        keyed + "\nstore-lease: 2h",
+                        "4: store-lease: too short or too long; write a time from 10s to 5m"),
                 wrong(
                         store,
                         "postgresql://me@host/db\nstore-password-file: etcd-password\nstore-key-file: etcd-password",

@@ -28,12 +28,15 @@ final class CompetingBot implements AutoCloseable {
             var own = Files.createDirectory(folder.resolve(name));
             var password = Files.writeString(own.resolve("password"), PostgresServer.PASSWORD);
             Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
+            var key = Files.writeString(own.resolve("store-key"), PostgresServer.KEY);
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
             LabBot.configure(
                     own,
                     Map.of(
                             "store: sqlite:quorate.db",
                             "store: " + database.url()
-                                    + "\nstore-password-file: password\nstore-folder: .\nstore-lease: 10s"));
+                                    + "\nstore-password-file: password\nstore-key-file: store-key"
+                                    + "\nstore-folder: .\nstore-lease: 10s"));
             return new CompetingBot(name, own);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

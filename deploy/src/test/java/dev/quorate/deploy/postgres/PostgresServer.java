@@ -2,14 +2,19 @@ package dev.quorate.deploy.postgres;
 
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.config.StoreSettings;
+import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.store.PostgresqlAddress;
 import dev.quorate.store.PostgresqlAuditRecord;
+import dev.quorate.store.file.SharedSigningKey;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -19,6 +24,8 @@ import javax.sql.DataSource;
 public final class PostgresServer implements AutoCloseable {
     /// The server does not ask for one on loopback, but a configuration must name a file with one.
     public static final String PASSWORD = "not asked for on loopback";
+
+    public static final String KEY = ConfigurationFolder.STORE_KEY;
 
     private static final String DATABASE = "quorate";
 
@@ -77,7 +84,20 @@ public final class PostgresServer implements AutoCloseable {
 
     /// Opens the bots' journal for reading.
     public PostgresqlAuditRecord reading() {
-        return PostgresqlAuditRecord.openForReading(address(), PASSWORD, Optional.empty());
+        return PostgresqlAuditRecord.openForReading(address(), PASSWORD, key());
+    }
+
+    /// Returns the key for a bot that has no folder of its own.
+    public SharedSigningKey key() {
+        return new SharedSigningKey(KEY, data.resolveSibling(DATABASE + ".signed"));
+    }
+
+    /// Returns the settings of a bot with this folder, and with a lease that outlasts a test.
+    public StoreSettings.Postgresql settings(Path own) throws IOException {
+        var password = Files.writeString(data.resolveSibling("database-password"), PASSWORD);
+        var key = Files.writeString(data.resolveSibling("database-key"), KEY);
+        return new StoreSettings.Postgresql(
+                address(), new SecretFile(password), new SecretFile(key), own, Duration.ofMinutes(5));
     }
 
     public PostgresqlAddress address() {

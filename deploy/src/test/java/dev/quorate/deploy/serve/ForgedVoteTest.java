@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("programs")
 final class ForgedVoteTest {
-    private static final Choices SIGNED = new Choices("5m", "\"console:ops\"", "store-key-file: store-key");
+    private static final Choices CHOICES = new Choices("5m", "\"console:ops\"", "");
 
     @TempDir
     Path folder;
@@ -30,7 +30,7 @@ final class ForgedVoteTest {
         var cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
         cluster.wipeMemberData(2);
         try (var database = PostgresServer.in(folder);
-                var bot = new ServedBot(folder.resolve("ada"), database, SIGNED, cluster, cluster)) {
+                var bot = new ServedBot(folder.resolve("ada"), database, CHOICES, cluster, cluster)) {
             Await.until("a leader", () -> bot.leadership() == 1);
             try (var record = database.reading()) {
                 bot.says("alice", "replace member 10.0.1.2 because its disk died");

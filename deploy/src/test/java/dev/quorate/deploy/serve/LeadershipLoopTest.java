@@ -85,7 +85,11 @@ final class LeadershipLoopTest {
                 .replace(
                         "store: sqlite:quorate.db",
                         "store: " + database.url()
-                                + "\nstore-password-file: etcd-password\nstore-folder: .\nstore-lease: 5m"));
+                                + "\n"
+                                + "store-password-file: etcd-password\n"
+                                + "store-key-file: store-key\n"
+                                + "store-folder: .\n"
+                                + "store-lease: 5m"));
         return ConfigurationFile.read(own.file());
     }
 

@@ -54,6 +54,7 @@ final class ServedBot implements AutoCloseable {
         folder.write("""
             store: %s
             store-password-file: etcd-password
+            store-key-file: store-key
             store-folder: .
             store-lease: %s
             clusters:

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +118,7 @@ final class StandbyConsolesTest {
     @Test
     void while_nobody_leads_whoever_types_is_told_at_once_and_nothing_of_it_is_done_later() {
         var ghost = open(LeaseCandidate.connect(
-                database.address(), PostgresServer.PASSWORD, Optional.empty(), "ghost", ENDLESS, new Wall()));
+                database.address(), PostgresServer.PASSWORD, database.key(), "ghost", ENDLESS, new Wall()));
         var term = ghost.tryAcquireLease().orElseThrow();
         var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);

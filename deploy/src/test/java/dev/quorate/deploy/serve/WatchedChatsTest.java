@@ -198,7 +198,11 @@ final class WatchedChatsTest {
             folder.write(Files.readString(folder.file())
                     .replace(
                             "sqlite:quorate.db",
-                            database.url() + "\nstore-password-file: etcd-password\nstore-folder: ."));
+                            database.url()
+                                    + "\n"
+                                    + "store-password-file: etcd-password\n"
+                                    + "store-key-file: store-key\n"
+                                    + "store-folder: ."));
             try (var _ = new Serving()) {
                 database.kill();
                 cluster.kill(2);

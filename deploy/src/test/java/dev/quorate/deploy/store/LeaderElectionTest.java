@@ -6,15 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.testing.Await;
-import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.yaml.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -46,12 +43,7 @@ final class LeaderElectionTest {
     }
 
     private LeaderElection election(String name, Clock clock) throws IOException {
-        var own = folder.resolve(name);
-        var password = Files.writeString(folder.resolve(name + ".password"), PostgresServer.PASSWORD);
-        return new LeaderElection(
-                new StoreSettings.Postgresql(
-                        database.address(), new SecretFile(password), Optional.empty(), own, LEASE),
-                clock);
+        return new LeaderElection(database.settings(folder.resolve(name)), clock);
     }
 
     @Test

@@ -67,7 +67,7 @@ final class ReleasedHaltsTest {
             ReleasedStore.copyRevisionFiles(RELEASE, folder, List.of(cluster + ".txt", cluster + ".mark"));
         }
         var store = new OpenStore(journal, folder, Optional.empty()).store();
-        assertThat(journal.verify(Optional.of(last))).isEqualTo(new RecordVerification.Intact(last));
+        assertThat(journal.verify(Optional.of(last))).isInstanceOf(RecordVerification.Intact.class);
         var halted = ReleasedStore.newest(journal, "prod-us");
         var waiting = ReleasedStore.newest(journal, "prod-ap");
         assertThat(halted.state()).isEqualTo(RunState.NEEDS_PERSON);

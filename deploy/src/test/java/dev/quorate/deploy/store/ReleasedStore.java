@@ -12,14 +12,13 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.runbooks.stage.AwayChat;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
@@ -37,7 +36,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
@@ -72,14 +70,19 @@ final class ReleasedStore {
         }
     }
 
+    /// Upgrades the database as an operator does: signs it, and retries the runs that were halted by that.
     static void inPostgresql(String release, Path folder, Use use) throws Exception {
         try (var database = PostgresServer.in(folder)) {
             database.sql(new String(bytes(release, "quorate.sql.gz"), StandardCharsets.UTF_8));
-            var password = new SecretFile(Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD));
-            var store = new StoreSettings.Postgresql(
-                    database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
+            var store = database.settings(folder);
+            var open = OpenStore.signerFor(store).sign(TestBot.START).orElseThrow();
             try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
                     var journal = election.tryToLead().orElseThrow().auditRecord()) {
+                for (var run : open) {
+                    if (journal.entries(run.run()).getLast().event() instanceof RunEvent.NeedsPerson) {
+                        journal.append(run.run(), run.sequence(), TestBot.START, new RunEvent.RetryAsked("bob", ""));
+                    }
+                }
                 use.of(journal);
             }
         }

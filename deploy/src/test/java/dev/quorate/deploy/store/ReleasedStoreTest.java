@@ -6,13 +6,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.RunState;
-import dev.quorate.deploy.config.StoreSettings;
-import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.table.RecordVerification;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +19,6 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stores as version 0.1.0 wrote them: a finished run, one whose bot was killed in the middle of a step, two plans
 /// that wait with one vote of two, pending outbox entries, and a stored delivery that is the second vote on one of
@@ -32,8 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("programs")
 final class ReleasedStoreTest {
-    private static final Duration NO_BEAT_IN = Duration.ofMinutes(5);
-
     @TempDir
     Path folder;
 
@@ -48,25 +40,9 @@ final class ReleasedStoreTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "a key that all bots got with this version"})
-    void a_released_postgresql_database_opens_whole_and_its_runs_go_on(String secret) throws Exception {
-        try (var database = PostgresServer.in(folder)) {
-            database.sql(new String(ReleasedStore.bytes("quorate.sql.gz"), StandardCharsets.UTF_8));
-            var password = Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD);
-            var key = secret.isEmpty()
-                    ? Optional.<SecretFile>empty()
-                    : Optional.of(new SecretFile(Files.writeString(folder.resolve("key"), secret)));
-            var store =
-                    new StoreSettings.Postgresql(database.address(), new SecretFile(password), key, folder, NO_BEAT_IN);
-            try (var reading = OpenStore.openReadOnly(store)) {
-                isReadBeforeABotOfTodayStarts(reading);
-            }
-            try (var election = new LeaderElection(store, new WithoutPauses());
-                    var journal = election.tryToLead().orElseThrow().auditRecord()) {
-                isWholeAndGoesOn(journal);
-            }
-        }
+    @Test
+    void a_released_postgresql_database_opens_whole_and_its_runs_go_on() throws Exception {
+        ReleasedStore.inPostgresql("released-store", folder, this::isWholeAndGoesOn);
     }
 
     private static void isReadBeforeABotOfTodayStarts(SqlAuditRecord journal) {

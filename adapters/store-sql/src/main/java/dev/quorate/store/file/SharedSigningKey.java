@@ -8,33 +8,26 @@ import java.nio.file.Path;
 /// The configured key that all bots on one database share.
 ///
 /// - `secret`: never printed
-/// - `seen`: this bot's own marker file, which exists once the bot has found the database signed
-public record SharedSigningKey(String secret, Path seen) implements SignedMarker {
-    @Override
-    public boolean isSigned() {
+/// - `seen`: this bot's own marker file, which exists once the bot has found the database signed. It is outside
+///   the database, so that stripping the signatures cannot make the database look like one that never had a key.
+public record SharedSigningKey(String secret, Path seen) {
+    public boolean wasSeenSigned() {
         return Files.exists(seen);
     }
 
-    @Override
-    public boolean mayReplaceKey() {
-        return false;
-    }
-
-    @Override
-    public void markSigned() {
+    public void rememberSigned() {
         try {
             Files.createDirectories(PrivateFiles.parentOf(seen));
             PrivateFiles.createIfMissing(seen);
             PrivateFiles.syncDirectory(PrivateFiles.parentOf(seen));
         } catch (IOException e) {
-            throw new StoreException("the file " + seen + " cannot be made; write another store-folder", e);
+            throw new StoreException("the file " + seen + " cannot be created; write another store-folder", e);
         }
     }
 
-    @Override
     public String howToTrust() {
-        return "Check who can write to the store. To trust it as it is, remove " + seen
-                + " at each bot and start again";
+        return "Check who can write to the store, and restore a backup. To trust it as it is, remove " + seen
+                + ", and run `quorate record sign`";
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// The key of a file-based store, generated automatically in a file next to it. The file gets its final name once
 /// the whole store is signed. While no file has that name, the store is trusted as it is.
-public record SigningKeyFile(Path file, String secret, boolean isSigned) implements SignedMarker {
+public record SigningKeyFile(Path file, String secret, boolean isSigned) {
     private static final int KEY_BYTES = 32;
 
     public static SigningKeyFile loadOrCreate(Path store) throws IOException {
@@ -58,12 +58,7 @@ public record SigningKeyFile(Path file, String secret, boolean isSigned) impleme
         return file.resolveSibling(file.getFileName() + ".new");
     }
 
-    @Override
-    public boolean mayReplaceKey() {
-        return !isSigned;
-    }
-
-    @Override
+    /// Gives the file its final name. That is durable when this returns.
     public void markSigned() {
         try {
             Files.move(temporaryPath(), file, StandardCopyOption.ATOMIC_MOVE);
@@ -73,7 +68,6 @@ public record SigningKeyFile(Path file, String secret, boolean isSigned) impleme
         }
     }
 
-    @Override
     public String howToTrust() {
         return "Put the file back that belongs to " + file + ". To trust this one as it is, remove " + file
                 + " and start again";

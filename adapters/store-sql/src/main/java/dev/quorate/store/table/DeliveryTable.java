@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /// The table of deliveries and every statement on it, in the SQL that SQLite and PostgreSQL share.
 ///
-/// With a key, only rows that a bot wrote count, and each takes effect once. This class remembers what this bot has
+/// Only rows that a bot wrote count, and each takes effect once. This class remembers what this bot has
 /// started. The record covers earlier bots: each event names the latest delivery started before it.
 public final class DeliveryTable {
     private final Jdbi database;
@@ -131,9 +131,6 @@ public final class DeliveryTable {
     }
 
     private long readLastStartedNumber() {
-        if (!signatures.hasKey()) {
-            return 0;
-        }
         var query = "select heard from seal order by position desc limit 1";
         return database.withHandle(
                         handle -> handle.createQuery(query).mapTo(Long.class).findOne())
@@ -141,8 +138,7 @@ public final class DeliveryTable {
     }
 
     private boolean mayBeStarted(DeliveryRow row) {
-        return isSigned(row)
-                && (!signatures.hasKey() || (row.number() > startedByEarlierBot && !startedDeliveries.contains(row)));
+        return isSigned(row) && row.number() > startedByEarlierBot && !startedDeliveries.contains(row);
     }
 
     private boolean isSigned(DeliveryRow row) {

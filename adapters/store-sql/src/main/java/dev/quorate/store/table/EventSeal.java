@@ -22,12 +22,32 @@ record EventSeal(long position, String run, long sequence, String head, long las
                 row.getString("mac"));
     }
 
-    static String sign(RowSigner signatures, long position, String head, long lastDelivery) {
-        return signatures.sign("event", position, head, lastDelivery);
+    /// What a signature vouches for.
+    enum Origin {
+        /// A bot has written the event.
+        WRITTEN("event"),
+        /// The event was in a shared database before that had the key, so anybody may have written it.
+        FOUND("found event");
+
+        private final String signedKind;
+
+        Origin(String signedKind) {
+            this.signedKind = signedKind;
+        }
+
+        String sign(RowSigner signatures, long position, String head, long lastDelivery) {
+            return signatures.sign(signedKind, position, head, lastDelivery);
+        }
     }
 
     boolean isSigned(RowSigner signatures) {
-        return position == NONE.position() || signatures.matches(mac, sign(signatures, position, head, lastDelivery));
+        return position == NONE.position()
+                || isSignedAs(Origin.WRITTEN, signatures)
+                || isSignedAs(Origin.FOUND, signatures);
+    }
+
+    boolean isSignedAs(Origin origin, RowSigner signatures) {
+        return signatures.matches(mac, origin.sign(signatures, position, head, lastDelivery));
     }
 
     String describe() {

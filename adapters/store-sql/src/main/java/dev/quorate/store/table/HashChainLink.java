@@ -10,7 +10,7 @@ import dev.quorate.core.run.AuditCheckpoint;
 /// - `lastDelivery`, `mac`: the other signed value, and the signature
 record HashChainLink(long position, String head, String text, long lastDelivery, String mac) {
     boolean isSigned(RowSigner signatures) {
-        return signatures.matches(mac, EventSeal.sign(signatures, position, head, lastDelivery));
+        return new EventSeal(position, "", 0, head, lastDelivery, mac).isSigned(signatures);
     }
 
     boolean follows(AuditCheckpoint before) {

@@ -9,7 +9,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Signs what bots write to a database, using HMAC-SHA256 and a key kept elsewhere. Somebody with write access but no
-/// key cannot write anything that a bot trusts. If no key is set, everything is trusted.
+/// key cannot write anything that a bot trusts. A reader without the key checks no signature.
 public final class RowSigner {
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -27,11 +27,7 @@ public final class RowSigner {
         return new RowSigner(Optional.of(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM)));
     }
 
-    public static RowSigner withKey(Optional<String> secret) {
-        return secret.map(RowSigner::withKey).orElseGet(RowSigner::none);
-    }
-
-    public boolean hasKey() {
+    boolean hasKey() {
         return key.isPresent();
     }
 

@@ -106,13 +106,16 @@ public final class RunTables {
         return seals.sealEvent(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
     }
 
+    /// An open run must end with an event that a bot or [dev.quorate.store.StoreSigner] wrote. Otherwise deleting the
+    /// last events of a forged run from before the key would let it continue.
     public List<RunEntry> readEntries(RunId run) {
         var rows = readStoredEvents(run);
         var entries = new ArrayList<RunEntry>();
         for (var row : rows) {
             entries.add(row.toEntry(entries.size() + 1, codec));
         }
-        requireSigned(run, rows);
+        var isOpen = !entries.isEmpty() && !(entries.getLast().event() instanceof RunEvent.Closed);
+        requireSigned(run, rows, isOpen ? entries.size() : 0);
         return List.copyOf(entries);
     }
 
@@ -135,10 +138,14 @@ public final class RunTables {
 
     /// Rejects events that no bot wrote, because votes are events and permit a run.
     public void requireSigned(RunId run, List<StoredEvent> rows) {
+        requireSigned(run, rows, 0);
+    }
+
+    private void requireSigned(RunId run, List<StoredEvent> rows, long mustBeWritten) {
         if (!signatures.hasKey()) {
             return;
         }
-        var heads = seals.readEventChecks(run.value());
+        var heads = seals.readEventChecks(run.value(), mustBeWritten);
         for (var row : rows) {
             if (!heads.getOrDefault(row.sequence(), _ -> false).test(row)) {
                 throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED_SUFFIX);

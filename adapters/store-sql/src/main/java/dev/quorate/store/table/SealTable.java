@@ -32,7 +32,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
         var position = last.position() + 1;
         var head = SealedEvent.computeChainHash(position, last.head(), run, sequence, at, kind, body);
         var latest = Math.max(lastDelivery, last.lastDelivery());
-        var mac = EventSeal.sign(signatures, position, head, latest);
+        var mac = EventSeal.Origin.WRITTEN.sign(signatures, position, head, latest);
         var insert = "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)";
         transaction.execute(insert, position, run, sequence, head, latest, mac);
         return new AuditCheckpoint(position, head);
@@ -70,13 +70,13 @@ public record SealTable(Jdbi database, RowSigner signatures) {
 
     /// Signs one page of the seals after `position`, trusting the events as they are. Returns the page's last
     /// position, or empty if no seals are left.
-    Optional<Long> signPage(long position) {
+    Optional<Long> signPage(long position, EventSeal.Origin origin) {
         return database.inTransaction(transaction -> {
             var page = readPage(transaction, position);
             var rows = transaction.prepareBatch("update seal set mac = :mac where position = :position");
             for (var seal : page) {
                 if (!seal.isSigned(signatures)) {
-                    var mac = EventSeal.sign(signatures, seal.position(), seal.head(), seal.lastDelivery());
+                    var mac = origin.sign(signatures, seal.position(), seal.head(), seal.lastDelivery());
                     rows.bind("mac", mac).bind("position", seal.position()).add();
                 }
             }
@@ -124,7 +124,9 @@ public record SealTable(Jdbi database, RowSigner signatures) {
     }
 
     /// Returns a test for each sequence number of a run: whether an event is the one that a bot sealed there.
-    Map<Long, Predicate<StoredEvent>> readEventChecks(String run) {
+    ///
+    /// - `mustBeWritten`: the sequence number of an event that fails its test if it was only signed as found, or 0
+    Map<Long, Predicate<StoredEvent>> readEventChecks(String run, long mustBeWritten) {
         return database.withHandle(handle -> {
             var heads = new HashMap<Long, Predicate<StoredEvent>>();
             handle.createQuery("""
@@ -133,7 +135,9 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                 """)
                     .bind("run", run)
                     .map((row, _) -> new LinkedSeal(EventSeal.of(row), row.getString("previous")))
-                    .filter(linkedSeal -> linkedSeal.seal().isSigned(signatures))
+                    .filter(linkedSeal -> linkedSeal.seal().sequence() == mustBeWritten
+                            ? linkedSeal.seal().isSignedAs(EventSeal.Origin.WRITTEN, signatures)
+                            : linkedSeal.seal().isSigned(signatures))
                     .forEach(linkedSeal -> heads.put(linkedSeal.seal().sequence(), linkedSeal::matchesEvent));
             return heads;
         });

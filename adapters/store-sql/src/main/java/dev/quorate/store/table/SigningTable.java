@@ -1,80 +1,105 @@
 package dev.quorate.store.table;
 
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.store.file.SignedMarker;
+import dev.quorate.store.file.SharedSigningKey;
+import dev.quorate.store.file.SigningKeyFile;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The table `signing`: whether everything in a database is signed, and with which key. A database written by an
-/// older version or by a bot without a key is signed once, as it is. `store` is the store's name in messages.
+/// The table `signing`: whether a database is signed, and with which key. `store` is the store's name in messages.
+///
+/// A bot signs the existing rows of its own file. It never signs those of a shared database, because others can write
+/// there. Only an operator does that, with [dev.quorate.store.StoreSigner].
 public record SigningTable(String store, Jdbi database, RowSigner signatures) {
     private static final Logger LOG = LoggerFactory.getLogger(SigningTable.class);
     private static final String SIGNED_MARK = "everything here is signed";
 
-    /// Refuses a signed database if this bot has no key or a different one.
-    public void requireSameKey() {
-        readMark().ifPresent(mark -> {
-            if (!signatures.hasKey()) {
-                throw new StoreException("the store " + store + " is signed, and this bot has no key for it; write"
-                        + " store-key-file, with the key that the other bots have");
-            }
-            if (!isSignedWithOurKey(mark)) {
-                throw new StoreException("the store " + store + " is signed with another key than this bot has;"
-                        + " give each bot the same store-key-file");
-            }
-        });
-    }
-
-    /// Signs an unsigned database, one page per write. After an interruption, signed rows are not signed again.
-    public void signIfUnsigned(SignedMarker marker, PageWriter pages) {
-        if (!signatures.hasKey()) {
-            return;
-        }
+    /// Signs a file whose key is new. After an interruption, the next start signs it again.
+    public void signFileIfUnsigned(SigningKeyFile key) {
         if (readMark().filter(this::isSignedWithOurKey).isEmpty()) {
-            if (marker.isSigned() && hasEvents()) {
-                throw new StoreException("the store " + store + " was signed and is not any more: somebody changed"
-                        + " it, or put an older copy back. " + marker.howToTrust());
-            }
-            if (!marker.mayReplaceKey()) {
+            if (key.isSigned()) {
+                requireNoRows(key.howToTrust());
                 requireSameKey();
             }
-            signAll(pages);
+            new DeliveryTable(database, signatures).signAll();
+            signRecord(EventSeal.Origin.WRITTEN);
         }
-        if (!marker.isSigned()) {
-            marker.markSigned();
+        if (!key.isSigned()) {
+            key.markSigned();
         }
     }
 
-    /// Runs the write of one page in the store. A page returns its last position, or empty if it was the last.
-    public interface PageWriter {
-        Optional<Long> write(Supplier<Optional<Long>> page);
+    /// Whether a shared database has rows from a time without a key. Refuses one that is signed with another key, or
+    /// that this machine has seen signed before.
+    public boolean needsSigning(SharedSigningKey key) {
+        // The rows are read first, because another bot writes the mark before its first row.
+        if (!hasRows() || readMark().isPresent()) {
+            requireSameKey();
+            return false;
+        }
+        if (key.wasSeenSigned()) {
+            requireNoRows(key.howToTrust());
+        }
+        return true;
     }
 
-    private void signAll(PageWriter pages) {
+    public void requireSigned(SharedSigningKey key) {
+        if (needsSigning(key)) {
+            throw new StoreException("the store " + store + " is not signed. If its bots have had no store-key-file"
+                    + " until now, stop them all, and run `quorate record sign`. Otherwise somebody has removed"
+                    + " the signatures: check who can write to the database, and restore a backup");
+        }
+    }
+
+    /// Like `requireSigned`, but also ties an empty database to the key, and remembers that it is signed.
+    public void claim(SharedSigningKey key) {
+        requireSigned(key);
+        if (readMark().isEmpty()) {
+            database.useHandle(handle -> handle.execute(
+                    "insert into signing (id, mac) values (1, ?) on conflict (id) do nothing",
+                    signatures.sign(SIGNED_MARK)));
+            requireSameKey();
+        }
+        key.rememberSigned();
+    }
+
+    /// Signs the events of a shared database as found. Its chat messages stay unsigned and are closed, because a signed
+    /// one would count as a person's command.
+    public void signAsFound() {
+        database.useHandle(handle -> handle.execute("update delivery set stage = 'done'"));
+        signRecord(EventSeal.Origin.FOUND);
+    }
+
+    private void signRecord(EventSeal.Origin origin) {
         var events = 0L;
         for (var last = Optional.of(0L); last.isPresent(); ) {
-            var from = last.get();
-            last = pages.write(() -> new SealTable(database, signatures).signPage(from));
+            last = new SealTable(database, signatures).signPage(last.get(), origin);
             events = last.orElse(events);
         }
-        pages.write(() -> {
-            new DeliveryTable(database, signatures).signAll();
-            new OutboxTables(database, signatures).signAll();
-            database.useTransaction(this::writeSignedMark);
-            return Optional.empty();
+        new OutboxTables(database, signatures).signAll();
+        database.useTransaction(transaction -> {
+            transaction.execute("delete from signing");
+            transaction.execute("insert into signing (id, mac) values (1, ?)", signatures.sign(SIGNED_MARK));
         });
         if (events > 0) {
             LOG.info("signed the store {} as it stood, {} events", store, events);
         }
     }
 
-    private void writeSignedMark(Handle transaction) {
-        transaction.execute("delete from signing");
-        transaction.execute("insert into signing (id, mac) values (1, ?)", signatures.sign(SIGNED_MARK));
+    private void requireSameKey() {
+        if (readMark().filter(mark -> !isSignedWithOurKey(mark)).isPresent()) {
+            throw new StoreException("the store " + store + " is signed with another key than this bot has;"
+                    + " give each bot the same store-key-file");
+        }
+    }
+
+    private void requireNoRows(String advice) {
+        if (hasRows()) {
+            throw new StoreException("the store " + store + " was signed and is not any more: somebody changed"
+                    + " it, or put an older copy back. " + advice);
+        }
     }
 
     private boolean isSignedWithOurKey(String mark) {
@@ -87,10 +112,10 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
                 .findOne());
     }
 
-    private boolean hasEvents() {
-        return database.withHandle(handle -> handle.createQuery("select position from seal limit 1")
-                .mapTo(Long.class)
-                .findOne()
-                .isPresent());
+    private boolean hasRows() {
+        var query =
+                "select exists (select 1 from seal) or exists (select 1 from memo) or exists (select 1 from letter)";
+        return database.withHandle(
+                handle -> handle.select(query).mapTo(Boolean.class).one());
     }
 }

@@ -70,10 +70,7 @@ final class ForgedRowsTest {
     }
 
     private LeaseCandidate standby(String name, String secret) {
-        return standby(name, Optional.of(new SharedSigningKey(secret, folder.resolve(name + ".signed"))));
-    }
-
-    private LeaseCandidate standby(String name, Optional<SharedSigningKey> key) {
+        var key = new SharedSigningKey(secret, folder.resolve(name + ".signed"));
         var leaseTiming = LeaseTiming.of(Duration.ofSeconds(15));
         return LeaseCandidate.connect(address, Postgres.PASSWORD, key, name, leaseTiming, new SettableMonotonicClock());
     }
@@ -196,33 +193,28 @@ final class ForgedRowsTest {
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("was signed and is not any more")
                 .hasMessageContaining("remove " + folder.resolve("ada.signed"));
+        assertThatThrownBy(() -> bob.tryAcquireLease())
+                .as("a standby that has never been active")
+                .hasMessageContaining("was signed and is not any more");
+        assertThatThrownBy(() -> standby("new", "a key that both of them have in common"))
+                .as("a bot on a new machine")
+                .hasMessageContaining("is not signed");
     }
 
     @Test
-    void a_bot_with_another_key_or_none_is_told_what_to_write() {
+    void emptying_the_record_gets_no_forged_message_signed() {
+        bob.store().inbox().add(approval("Ev1"), NOW);
+        leading.releaseLease();
+        sql("set session_replication_role = replica; delete from signing; delete from seal; delete from run_event;"
+                + " delete from run; update delivery set account_id = 'U0CAROL'; reset session_replication_role");
+        assertThat(bob.tryAcquireLease().orElseThrow().inbox().unclaimed()).isEmpty();
+    }
+
+    @Test
+    void a_bot_with_another_key_is_told_what_to_write() {
         assertThatThrownBy(() -> standby("eve", "a key that nobody else has, and long enough"))
                 .hasMessageContaining("signed with another key")
                 .hasMessageContaining("store-key-file");
-        assertThatThrownBy(() -> standby("eve", Optional.empty()))
-                .hasMessageContaining("has no key for it")
-                .hasMessageContaining("store-key-file");
-    }
-
-    @Test
-    void a_record_that_bots_without_a_key_wrote_is_signed_once_as_it_is() {
-        address = postgres.database();
-        try (var old = standby("old", Optional.empty())) {
-            var before = old.tryAcquireLease().orElseThrow();
-            before.append(RUN, 0, NOW, new EventSamples(1).proposed());
-            before.inbox().add(approval("Ev1"), NOW);
-            before.releaseLease();
-        }
-        try (var next = standby("next", "a key that they get later, all of them")) {
-            var journal = next.tryAcquireLease().orElseThrow();
-            assertThat(journal.entries(RUN)).hasSize(1);
-            assertThat(journal.inbox().unclaimed()).containsExactly(approval("Ev1"));
-            assertThat(journal.verify(Optional.empty())).isInstanceOf(RecordVerification.Intact.class);
-        }
     }
 
     private static IncomingMessage approval(String id) {

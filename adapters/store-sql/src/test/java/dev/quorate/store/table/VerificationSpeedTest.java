@@ -32,7 +32,7 @@ final class VerificationSpeedTest {
     void a_million_events_are_held_against_their_hashes() throws Exception {
         var file = directory.resolve("journal.db");
         SqliteAuditRecord.open(file).close();
-        var signatures = RowSigner.withKey(SigningKeyFile.readIfReadable(file));
+        var signatures = RowSigner.withKey(SigningKeyFile.readIfReadable(file).orElseThrow());
         Jdbi.create("jdbc:sqlite:" + file).useTransaction(transaction -> write(transaction, signatures));
         var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         var before = machine.getProcessCpuTime();
@@ -72,7 +72,7 @@ final class VerificationSpeedTest {
             var body = "{\"kind\":\"recovered\",\"was\":\"" + TEXT + position + "\"}";
             head = SealedEvent.computeChainHash(position, head, run, sequence, at, "recovered", body);
             events.add(run, sequence, at, body);
-            seals.add(position, run, sequence, head, EventSeal.sign(signatures, position, head, 0));
+            seals.add(position, run, sequence, head, EventSeal.Origin.WRITTEN.sign(signatures, position, head, 0));
             if (position % 10_000 == 0) {
                 events.execute();
                 seals.execute();

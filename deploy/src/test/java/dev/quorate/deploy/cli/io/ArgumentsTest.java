@@ -173,7 +173,7 @@ final class ArgumentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        record                        | record        | Name a command: list, show, export, verify, backup, restore.
+        record                        | record        | Name a command: list, show, export, verify, backup, restore, sign.
         srve                          |               | Unknown command `srve`. Did you mean `serve`?
         help srve                     |               | Unknown command `srve`. Did you mean `serve`?
         serve now                     | serve         | Unexpected argument `now`.
