@@ -135,7 +135,7 @@ final class SlackRoom implements AutoCloseable {
                                 + " api-url: \"" + slack.apiUrl() + "\"}\n");
     }
 
-    private static void secret(Path folder, String name, String value) throws IOException {
+    static void secret(Path folder, String name, String value) throws IOException {
         var file = Files.createFile(
                 folder.resolve(name),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

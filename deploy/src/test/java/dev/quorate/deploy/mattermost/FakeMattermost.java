@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.java_websocket.WebSocket;
 import org.java_websocket.handshake.ClientHandshake;
@@ -55,6 +56,8 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
     private final Set<WebSocket> sockets = new HashSet<>();
     private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
+    private Consumer<String> tap = _ -> {};
+
     private record Answer(int status, JsonNode body) {}
 
     public FakeMattermost() throws IOException, InterruptedException {
@@ -82,6 +85,11 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 Optional.of("ws://127.0.0.1:" + getPort()),
                 token,
                 Network.withJavaDefaults());
+    }
+
+    /// Passes on the URL and the body of each request from now on.
+    public synchronized void tap(Consumer<String> listener) {
+        tap = listener;
     }
 
     public synchronized void says(String person, String room, String root, String text, String... props) {
@@ -224,6 +232,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
     private synchronized void handle(HttpExchange call) throws IOException {
         try (call) {
             var body = new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            tap.accept(call.getRequestURI() + "\n" + body);
             var answer = ("Bearer " + TOKEN).equals(call.getRequestHeaders().getFirst("Authorization"))
                     ? answer(call, body)
                     : no(401, "api.context.session_expired.app_error");

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A web server on loopback that keeps the bodies it is sent. While it `hangs`, it answers nothing.
-final class RecordingServer implements AutoCloseable {
-    final List<String> bodies = new CopyOnWriteArrayList<>();
+public final class RecordingServer implements AutoCloseable {
+    public final List<String> bodies = new CopyOnWriteArrayList<>();
     volatile boolean hangs;
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-    RecordingServer() throws IOException {
+    public RecordingServer() throws IOException {
         server.createContext("/", call -> {
             if (!hangs) {
                 try (call) {
@@ -27,7 +27,7 @@ final class RecordingServer implements AutoCloseable {
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 

@@ -15,6 +15,7 @@ import dev.quorate.core.testing.ViolationLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Discord on loopback, strict: what its documentation limits or forbids is refused where Discord refuses it,
 /// and noted in `violations` in any case. Its REST API is at `apiUrl`, its gateway at `gatewayUrl`.
@@ -196,6 +197,12 @@ public final class FakeDiscord implements AutoCloseable {
 
     public void awaitAnswers() {
         Await.until("an answer to everything", () -> interactions.all().stream().allMatch(Interaction::isAnswered));
+    }
+
+    /// Passes on the URL and the body of each request from now on.
+    public void tap(Consumer<String> listener) {
+        http.addMockServiceRequestListener(
+                (request, _) -> listener.accept(request.getUrl() + "\n" + request.getBodyAsString()));
     }
 
     /// How many requests the REST API had.

@@ -12,6 +12,8 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.EditOracle;
 import dev.quorate.core.testing.ViolationLog;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +201,14 @@ public final class FakeSlack implements AutoCloseable {
         Await.until(
                 "an acknowledgement of everything",
                 () -> deliveries.oldestUnacknowledged().isEmpty());
+    }
+
+    /// Passes on the URL and the body of each request from now on. A method's form is decoded.
+    public void tap(Consumer<String> listener) {
+        http.addMockServiceRequestListener((request, _) -> listener.accept(request.getUrl() + "\n"
+                + (request.getUrl().startsWith("/api/")
+                        ? URLDecoder.decode(request.getBodyAsString(), StandardCharsets.UTF_8)
+                        : request.getBodyAsString())));
     }
 
     /// How many requests the Web API had.
