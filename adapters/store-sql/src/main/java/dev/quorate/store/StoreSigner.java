@@ -1,6 +1,7 @@
 package dev.quorate.store;
 
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -52,9 +53,14 @@ public record StoreSigner(PostgresqlAddress address, String password, SharedSign
         var signed = new RunTables(database, outbox, signatures, () -> 0);
         var held = new ArrayList<RunProgress>();
         for (var id : found.listOpenRuns()) {
-            var run = RunProgress.of(found.readEntries(id));
+            var entries = found.readEntries(id);
+            var run = RunProgress.of(entries);
             var entry = new RunEntry(id, run.sequence() + 1, now, holdBack(run));
             held.add(run.withEntry(signed.append(entry, _ -> List.of())));
+            // The signatures can be checked only now, and must cover the very events that were judged.
+            if (!signed.readEntries(id).subList(0, entries.size()).equals(entries)) {
+                throw new StoreException("I signed nothing: somebody is changing run " + id + " in the database");
+            }
         }
         return Optional.of(held);
     }

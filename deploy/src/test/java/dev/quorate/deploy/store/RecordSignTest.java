@@ -144,6 +144,24 @@ final class RecordSignTest {
     }
 
     @Test
+    void a_record_in_which_an_approval_is_hidden_for_the_signing_is_not_signed() throws Exception {
+        forge(journal -> {
+            var waiting = ReleasedStore.newest(journal, "prod-ap");
+            var vote = new Vote.Yes("bob", "slack:U0BOB", waiting.digest(), NOW, Optional.empty(), Optional.empty());
+            append(journal, waiting, new RunEvent.Voted(vote, Optional.empty()));
+            append(journal, ReleasedStore.newest(journal, "prod-ap"), new RunEvent.Recovered("after a restart"));
+        });
+        var ofVote = " where e.run_id = v.run_id and e.sequence = v.sequence";
+        database.sql("set session_replication_role = replica; create table vote as select e.* from run_event e join"
+                + " seal s using (run_id, sequence) where s.position = (select max(position) - 1 from seal);"
+                + " update run_event e set (kind, body) = (select n.kind, n.body from run_event n where n.run_id ="
+                + " v.run_id and n.sequence = v.sequence + 1) from vote v" + ofVote);
+
+        assertThat(quorate(1, "record", "sign")).contains("I signed nothing: somebody has changed the audit record");
+        assertThat(quorate(1, "record", "verify")).contains("is not signed");
+    }
+
+    @Test
     void a_message_from_before_the_key_never_counts() throws Exception {
         database.sql("update delivery set number = number * 2, stage = 'kept', said = 'retry'");
         quorate(0, "record", "sign");

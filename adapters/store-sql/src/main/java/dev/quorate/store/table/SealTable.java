@@ -68,15 +68,47 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                 .orElse(EventSeal.NONE);
     }
 
+    /// Signs all seals as found, each from the same read that compares it with its event. Otherwise whoever can write
+    /// the database could show one event during the signing, and put another in its place afterwards.
+    void signAllAsFound() {
+        var end = AuditCheckpoint.EMPTY;
+        var counts = new HashMap<String, Long>();
+        for (var page = readLinksAfter(0); !page.isEmpty(); page = readLinksAfter(end.position())) {
+            for (var link : page) {
+                if (!link.follows(end) || !link.isNextOfItsRun(counts)) {
+                    throw new StoreException("I signed nothing: somebody has changed the audit record at position "
+                            + link.position() + ". Check who can write to the database, and restore a backup");
+                }
+                end = link.checkpoint();
+            }
+            storeFoundSignatures(page);
+        }
+    }
+
+    private void storeFoundSignatures(List<HashChainLink> page) {
+        database.useHandle(handle -> {
+            var rows = handle.prepareBatch("update seal set mac = ? where position = ?");
+            page.stream()
+                    .filter(link -> !link.isSigned(signatures))
+                    .forEach(link -> rows.add(
+                            EventSeal.Origin.FOUND.sign(signatures, link.position(), link.head(), link.lastDelivery()),
+                            link.position()));
+            if (rows.size() > 0) {
+                rows.execute();
+            }
+        });
+    }
+
     /// Signs one page of the seals after `position`, trusting the events as they are. Returns the page's last
     /// position, or empty if no seals are left.
-    Optional<Long> signPage(long position, EventSeal.Origin origin) {
+    Optional<Long> signPage(long position) {
         return database.inTransaction(transaction -> {
             var page = readPage(transaction, position);
             var rows = transaction.prepareBatch("update seal set mac = :mac where position = :position");
             for (var seal : page) {
                 if (!seal.isSigned(signatures)) {
-                    var mac = origin.sign(signatures, seal.position(), seal.head(), seal.lastDelivery());
+                    var mac = EventSeal.Origin.WRITTEN.sign(
+                            signatures, seal.position(), seal.head(), seal.lastDelivery());
                     rows.bind("mac", mac).bind("position", seal.position()).add();
                 }
             }

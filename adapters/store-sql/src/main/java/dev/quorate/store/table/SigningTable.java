@@ -24,7 +24,8 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
                 requireSameKey();
             }
             new DeliveryTable(database, signatures).signAll();
-            signRecord(EventSeal.Origin.WRITTEN);
+            signEvents();
+            finishSigning();
         }
         if (!key.isSigned()) {
             key.markSigned();
@@ -69,23 +70,27 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
     /// one would count as a person's command.
     public void signAsFound() {
         database.useHandle(handle -> handle.execute("update delivery set stage = 'done'"));
-        signRecord(EventSeal.Origin.FOUND);
+        new SealTable(database, signatures).signAllAsFound();
+        finishSigning();
     }
 
-    private void signRecord(EventSeal.Origin origin) {
+    private void signEvents() {
         var events = 0L;
         for (var last = Optional.of(0L); last.isPresent(); ) {
-            last = new SealTable(database, signatures).signPage(last.get(), origin);
+            last = new SealTable(database, signatures).signPage(last.get());
             events = last.orElse(events);
         }
+        if (events > 0) {
+            LOG.info("signed the store {} as it stood, {} events", store, events);
+        }
+    }
+
+    private void finishSigning() {
         new OutboxTables(database, signatures).signAll();
         database.useTransaction(transaction -> {
             transaction.execute("delete from signing");
             transaction.execute("insert into signing (id, mac) values (1, ?)", signatures.sign(SIGNED_MARK));
         });
-        if (events > 0) {
-            LOG.info("signed the store {} as it stood, {} events", store, events);
-        }
     }
 
     private void requireSameKey() {
