@@ -24,7 +24,7 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
 
     /// Only these words are the plan's own. A stored plan may also differ by the values of the unit's variables.
     private static final Pattern OWN_WORD = Pattern.compile("(?:--env=ETCD_|--)(?i:"
-            + SettingsRedactor.PLAN_KEYS.replace("-", "[-_]") + "=[\\w.:/=,\\[\\]-]*|discovery[\\w-]*=(?:false)?)"
+            + SettingsRedactor.PLAN_KEYS.replace("-", "[-_]") + "=[\\w.:/=,\\[\\]-]*|discovery[\\w-]*=)"
             + "|--config-file=" + Repairs.SETTINGS + "/[\\w.-]+");
 
     /// Prints the unit's last `ExecStart` as one line, with a blank after each word.
@@ -129,16 +129,12 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
     /// Includes those in the text of `sh -c`. Each variable stands for one plain word.
     private static List<Flag> listFlags(List<String> command) {
         var plain = command.stream().map(word -> word.replace('$', 'x')).toList();
-        var words = ExecStartArguments.expandVariables(plain, Map.of());
-        var flags = new ArrayList<Flag>();
-        for (var at = 0; at < words.size(); at++) {
-            var parts = words.get(at).split("=", 2);
-            if (parts[0].matches("--?[a-z][a-z0-9-]*")) {
-                var hasNextWord = at + 1 < words.size() && !words.get(at + 1).startsWith("-");
-                flags.add(new Flag(parts[0], parts.length == 2 ? "=" : hasNextWord ? " +" : ""));
-            }
-        }
-        return flags;
+        return ExecStartArguments.expandVariables(plain, Map.of()).stream()
+                .map(word -> word.split("=", 2))
+                .filter(parts -> parts[0].matches("--?[a-z][a-z0-9-]*"))
+                .map(parts -> new Flag(
+                        parts[0], parts.length == 2 ? "=" : ExecStartArguments.takesValue(parts[0]) ? " +" : ""))
+                .toList();
     }
 
     /// `separator` is a pattern for what stands before its value, and is empty for a switch.
@@ -147,10 +143,14 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
             return separator.isEmpty();
         }
 
+        /// With a plain `=`, the mask would take the pattern for the value of a flag such as `--discovery-token`.
         String toPattern() {
-            return isSwitch()
-                    ? " " + name + " "
-                    : " ([\"']" + name + "=[^\"']*[\"']|" + name + separator + VALUE_PART + "*)";
+            var quoted = "[\"']" + name + "[\"']";
+            return switch (separator) {
+                case "" -> " (" + name + "|" + quoted + ") ";
+                case "=" -> " ([\"']" + name + "[=][^\"']*[\"']|" + name + "[=]" + VALUE_PART + "*)";
+                default -> " (" + name + "|" + quoted + ") +" + VALUE_PART + "+";
+            };
         }
     }
 }

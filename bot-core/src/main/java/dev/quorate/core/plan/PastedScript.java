@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.mask.SecretMask;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,7 +130,8 @@ final class PastedScript {
             var members = plan.membersAfter(number);
             steps.subList(start, steps.size()).replaceAll(line -> calls.replaceClusterFlag(line, members));
         }
-        return Optional.of(assemble());
+        // A script in which the mask hides a word would do something else.
+        return Optional.of(assemble()).filter(script -> SecretMask.apply(script).equals(script));
     }
 
     private String assemble() {

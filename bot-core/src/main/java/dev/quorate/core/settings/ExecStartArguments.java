@@ -81,6 +81,11 @@ public final class ExecStartArguments {
                 .toList();
     }
 
+    /// Whether the word after this bootstrap flag is its value: a switch has none.
+    public static boolean takesValue(String flag) {
+        return !flag.contains("discovery-insecure-");
+    }
+
     /// Whether this program is etcd itself, and no wrapper.
     public static boolean isEtcd(String program) {
         return program.matches("(.*/)?etcd2?");

@@ -66,11 +66,6 @@ public record BootstrapSettings(List<Peer> others, String name, List<Url> own, M
         return flag.startsWith("-") && isBootstrapKey(flag.replaceFirst("--?", ""));
     }
 
-    /// Whether the word after this bootstrap flag is its value: a switch has none.
-    static boolean takesValue(String flag) {
-        return !flag.contains("discovery-insecure-");
-    }
-
     /// Converts `--initial-cluster` to `ETCD_INITIAL_CLUSTER`.
     static String toVariable(String flag) {
         return SettingNames.toVariable(flag.replaceFirst("--?", ""));

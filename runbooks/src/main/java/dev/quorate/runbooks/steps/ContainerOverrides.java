@@ -55,27 +55,42 @@ record ContainerOverrides(
     }
 
     /// The unit's variables stay unexpanded, because their values can be passwords. So a flag that comes from one
-    /// cannot be removed, and is repeated at the end instead, where it wins.
+    /// cannot be removed, and is repeated at the end instead, where it wins. Nor can `--env` be put before an image
+    /// that stands behind other words of a variable; then all settings become flags.
     private UnitOverrides.Result overrideRunCommand(SortedMap<String, String> settings, Predicate<String> dropped) {
         var words = unit.arguments();
         var imageAt = findImage();
-        var command = new ArrayList<>(EnvironmentOverrides.removeFlags(words.subList(imageAt, words.size()), dropped));
         var arguments = new ArrayList<>(words.subList(0, imageAt));
-        var passed = new TreeMap<>(settings);
-        for (var flag :
-                ExecStartArguments.listFlags(parseRun(arguments, command).command())) {
-            if (dropped.test("--" + flag)) {
-                var value = Optional.ofNullable(passed.remove(SettingNames.toVariable(flag)));
-                command.add("--" + flag + "=" + value.orElse(BootstrapSettings.takesValue(flag) ? "" : "false"));
-            }
+        var command = EnvironmentOverrides.removeFlags(words.subList(imageAt, words.size()), dropped);
+        var run = ContainerRun.of(unit.expanded(
+                        Stream.concat(arguments.stream(), command.stream()).toList()))
+                .orElseThrow();
+        var left = ExecStartArguments.listFlags(run.command());
+        var takesOptions = run.imageAt() == unit.expanded(arguments).size();
+        if (left.contains("discovery-endpoints") && dropped.test("--discovery-endpoints")) {
+            return refuse("has `--discovery-endpoints` in a variable", "Write that flag into ExecStart itself.");
         }
-        passed.forEach((variable, value) -> arguments.add("--env=" + variable + "=" + value));
+        if (!takesOptions && settings.keySet().stream().anyMatch(container.environment()::containsKey)) {
+            return refuse(
+                    "has its image and other words in one variable",
+                    "Write the image as a word of its own in ExecStart.");
+        }
+        var wanted = new TreeMap<>(settings);
+        Stream.of("discovery", "discovery-srv")
+                .filter(flag -> left.contains(flag) && dropped.test("--" + flag))
+                .forEach(flag -> wanted.put(SettingNames.toVariable(flag), ""));
         var variables = new TreeMap<>(container.environment());
-        variables.putAll(parseRun(arguments, command).variables(unit.environment()));
-        if (!variables.entrySet().containsAll(passed.entrySet())) {
-            return refuse("sets the container's variables and its image in one variable");
-        }
+        var flags = new ArrayList<String>();
+        wanted.forEach((variable, value) -> {
+            if (takesOptions && !left.contains(SettingNames.toFlag(variable))) {
+                arguments.add("--env=" + variable + "=" + value);
+                variables.put(variable, value);
+            } else {
+                flags.add("--" + SettingNames.toFlag(variable) + "=" + value);
+            }
+        });
         arguments.addAll(command);
+        arguments.addAll(flags);
         return toOverrides(UnitOverrides.renderExecStart(arguments), Optional.empty(), arguments, variables);
     }
 
@@ -87,11 +102,6 @@ record ContainerOverrides(
                         .isPresent())
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private ContainerRun parseRun(List<String> options, List<String> imageAndCommand) {
-        var words = Stream.concat(options.stream(), imageAndCommand.stream()).toList();
-        return ContainerRun.of(unit.expanded(words)).orElseThrow();
     }
 
     private UnitOverrides.Result overridePodManifest(SortedMap<String, String> settings, Predicate<String> dropped) {
@@ -134,10 +144,14 @@ record ContainerOverrides(
     }
 
     private UnitOverrides.Result refuse(String why) {
+        return refuse(
+                why, "Change the container's command to the plain form `etcd --name=NAME --initial-cluster=LIST ...`.");
+    }
+
+    private UnitOverrides.Result refuse(String why, String remedy) {
         return new UnitOverrides.Refused(refusals.refuse(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + at + " " + why + ".",
-                Remedy.beforeAskingAgain("Change the container's command to the plain form `etcd --name=NAME"
-                        + " --initial-cluster=LIST ...`.")));
+                Remedy.beforeAskingAgain(remedy)));
     }
 }

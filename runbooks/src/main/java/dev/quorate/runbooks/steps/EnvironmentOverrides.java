@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +145,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
             var flag = assigned < 0 ? argument : argument.substring(0, assigned);
             if (!dropped.test(flag)) {
                 kept.add(argument);
-            } else if (assigned < 0 && BootstrapSettings.takesValue(flag) && i + 1 < arguments.size()) {
+            } else if (assigned < 0 && ExecStartArguments.takesValue(flag) && i + 1 < arguments.size()) {
                 i++;
             }
         }

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.settings.ExecStartArguments;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -24,7 +25,7 @@ final class ShellFlagRemover {
             var word = words.group(2);
             var flag = word.split("=", 2)[0];
             var goes = PLAIN_WORD.matcher(word).matches() && (value || dropped.test(flag));
-            value = goes && !value && !word.contains("=") && BootstrapSettings.takesValue(flag);
+            value = goes && !value && !word.contains("=") && ExecStartArguments.takesValue(flag);
             kept.append(text, end, goes ? words.start() : words.end());
             end = words.end();
         }

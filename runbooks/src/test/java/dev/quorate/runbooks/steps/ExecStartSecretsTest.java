@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every secret here has `hunter` in it, under a name that the mask does not know.
@@ -86,7 +87,7 @@ final class ExecStartSecretsTest {
         var scene = withUnit(scenes().dead(3, 2), 2, DOCKER + IMAGE + ETCD + " $BOOTSTRAP");
 
         assertThat(plannedCommand(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan()))
-                .endsWith("$BOOTSTRAP", "--initial-cluster-state=existing", "--discovery=")
+                .endsWith("$BOOTSTRAP", "--discovery=", "--initial-cluster-state=existing")
                 .as("etcd refuses a flag together with its variable")
                 .noneMatch(word -> word.contains("ETCD_INITIAL_CLUSTER_STATE"));
     }
@@ -115,6 +116,66 @@ final class ExecStartSecretsTest {
         assertThat(sh(check + "echo fits")).isEqualTo("I cannot edit the ExecStart of etcd.service.\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/usr/bin/etcd --discovery-token=t1 --discovery-endpoints=http://d.example:2379" + ETCD,
+                DOCKER + IMAGE + ETCD + " --discovery-token t1 --discovery-endpoints=http://d.example:2379",
+                DOCKER + IMAGE + ETCD + " --discovery-insecure-transport $TUNING",
+                DOCKER + IMAGE + " \"--name\" node2 --data-dir=/var/lib/etcd --listen-peer-urls=http://0.0.0.0:2380"
+                        + " --listen-client-urls=http://0.0.0.0:2379 --initial-advertise-peer-urls=${PEER}",
+                DOCKER + IMAGE + " -name node2 -initial-cluster-state new --data-dir=/var/lib/etcd"
+                        + " --listen-peer-urls=http://0.0.0.0:2380 --listen-client-urls=http://0.0.0.0:2379"
+                        + " --initial-advertise-peer-urls=${PEER}",
+                "/bin/sh -c 'exec /usr/bin/etcd --name=node2 --data-dir=/var/lib/etcd"
+                        + " --listen-peer-urls=http://0.0.0.0:2380 --listen-client-urls=http://0.0.0.0:2379"
+                        + " --initial-advertise-peer-urls=http://10.0.1.2:2380 --initial-cluster-state=new'",
+            })
+    void the_script_that_people_get_writes_the_planned_command(String execStart)
+            throws IOException, InterruptedException {
+        var scene = withUnit(scenes().dead(3, 2), 2, execStart);
+        var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
+        var script = Commands.script(plan, scene.state(), NO_LOGIN).orElseThrow();
+
+        assertThat(runScriptOfDropIn(SecretMask.apply(script))).isEqualTo(plannedCommand(plan));
+    }
+
+    /// etcd exits with `invalid value "" for flag -discovery-fallback`.
+    @Test
+    void a_flag_inside_a_variable_is_not_overridden_by_a_value_that_etcd_refuses()
+            throws IOException, InterruptedException {
+        var scene = withUnit(scenes().dead(3, 2), 2, DOCKER + IMAGE + ETCD + " $DISCOVERY");
+
+        assertThat(plannedCommand(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan()))
+                .doesNotContain("--discovery-fallback=");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/usr/bin/docker $RUN " + IMAGE + ETCD, "/usr/bin/docker $RUN_WITH_IMAGE etcd" + ETCD})
+    void a_container_is_replaced_whichever_words_its_variables_hold(String execStart)
+            throws IOException, InterruptedException {
+        var scene = withUnit(scenes().dead(3, 2), 2, execStart);
+
+        assertThat(dropInOf(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan()))
+                .contains("existing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$OPTIONS_AND_IMAGE etcd, the image as a word of its own",
+        IMAGE + " $ENDPOINTS, that flag into ExecStart"
+    })
+    void a_variable_that_no_later_word_can_override_is_refused(String words, String remedy)
+            throws IOException, InterruptedException {
+        var scene = withUnit(scenes().dead(3, 2), 2, DOCKER + words + ETCD);
+
+        assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
+                        .refusal()
+                        .text())
+                .contains(remedy)
+                .doesNotContain("hunter");
+    }
+
     private static SceneFactory scenes() {
         return new SceneFactory(Flavor.ETCD, "http", "3.5.16");
     }
@@ -135,6 +196,14 @@ final class ExecStartSecretsTest {
                     "OPTIONS", "-e MORE=hunter1 --init",
                     "IMAGE", "quay.io/coreos/etcd:v3.5.16",
                     "BOOTSTRAP", "--initial-cluster-state=new --discovery=https://disco.example/hunter1"));
+            var start = "run --rm --net=host -v /var/lib/etcd:/var/lib/etcd";
+            host.environment.putAll(Map.of(
+                    "ENDPOINTS", "--discovery-token=hunter1 --discovery-endpoints=http://d.example:2379",
+                    "TUNING", "--heartbeat-interval=250",
+                    "DISCOVERY", "--discovery=https://disco.example/hunter1 --discovery-fallback=exit",
+                    "RUN", start,
+                    "RUN_WITH_IMAGE", start + " quay.io/coreos/etcd:v3.5.16",
+                    "OPTIONS_AND_IMAGE", "-e ETCD_INITIAL_CLUSTER_STATE=new quay.io/coreos/etcd:v3.5.16"));
             host.container = ContainerRun.of(ExecStartArguments.expandVariables(words, host.environment))
                     .map(run -> new Container(
                             "docker",
