@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.mask.SecretMask;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -42,7 +43,11 @@ public record KeyPattern(String key, boolean isPrefix) {
 
     /// Returns the one word that [#parse] reads back. It is safe wherever it is printed as code.
     public String word() {
-        var escaped = UNSAFE_BYTE.matcher(key).replaceAll(found -> Matcher.quoteReplacement(escape(found.group())));
+        var plain = UNSAFE_BYTE.matcher(key).replaceAll(found -> Matcher.quoteReplacement(escape(found.group())));
+        // The mask would take `app/password=old` for a secret, and so change the key in a command.
+        var escaped = SecretMask.apply(plain).equals(plain)
+                ? plain
+                : plain.replace("=", escape("=")).replace(":", escape(":"));
         if (key.endsWith("/")) {
             return isPrefix ? escaped : escaped.substring(0, escaped.length() - 1) + escape("/");
         }

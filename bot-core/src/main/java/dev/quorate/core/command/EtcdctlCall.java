@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.mask.SecretMask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 ///
 /// - `words`: its subcommand and arguments
 /// - `flags`: by their names without dashes
-record EtcdctlCall(List<String> words, Map<String, String> flags) {
+public record EtcdctlCall(List<String> words, Map<String, String> flags) {
     private static final Pattern PROGRAM_NAME =
             Pattern.compile("(?i)(?<![\\w-])etcd[cu]tl(?:\\.sh|3)?(?=[\\s\\u00a0])");
     private static final Pattern COMMAND_END = Pattern.compile("[\\n;|&>#)]");
@@ -42,6 +43,12 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
             "h",
             "version",
             "v");
+
+    /// Masks a message with a pasted command before it is stored. Any other message stays as it was typed, because
+    /// the name of a key, or a reason for the audit record, may only look like a secret.
+    public static String maskPasswords(String message) {
+        return message.toLowerCase(Locale.ROOT).contains("etcdctl") ? SecretMask.apply(message) : message;
+    }
 
     /// Returns the calls in a text whose passwords are hidden.
     static List<EtcdctlCall> findAll(String text) {

@@ -207,7 +207,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     private static String sanitize(String typed) {
-        return stripBotName(SecretMask.apply(typed.substring(0, Math.min(MAX_TEXT_LENGTH, typed.length())))
+        return stripBotName(EtcdctlCall.maskPasswords(typed.substring(0, Math.min(MAX_TEXT_LENGTH, typed.length())))
                 .replace('\u00a0', ' '));
     }
 

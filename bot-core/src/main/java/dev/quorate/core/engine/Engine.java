@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.CompletionItem;
+import dev.quorate.core.command.EtcdctlCall;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.intake.AckHandler;
 import dev.quorate.core.intake.Autocompleter;
@@ -32,7 +33,6 @@ import dev.quorate.core.intake.RoomDirectory;
 import dev.quorate.core.intake.RunControlHandler;
 import dev.quorate.core.intake.RunResumer;
 import dev.quorate.core.intake.VoteHandler;
-import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
@@ -326,7 +326,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Masks passwords, limits the rate, and stores the message. It is answered once, on another thread.
     @Override
     public void handle(IncomingMessage typed) {
-        var incoming = typed.withText(SecretMask.apply(typed.text()));
+        var incoming = typed.withText(EtcdctlCall.maskPasswords(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
             case MessageThrottle.Admitted _

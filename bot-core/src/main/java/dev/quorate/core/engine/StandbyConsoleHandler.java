@@ -1,10 +1,10 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.command.EtcdctlCall;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.intake.ReplayPolicy;
-import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
@@ -71,7 +71,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
 
     private boolean storeForLeader(IncomingMessage incoming) {
         var delivery = incoming.place().thread();
-        var masked = SecretMask.apply(incoming.text());
+        var masked = EtcdctlCall.maskPasswords(incoming.text());
         var kept = new IncomingMessage(
                 incoming.account(), incoming.place(), masked, incoming.manner(), Optional.of(delivery));
         try {

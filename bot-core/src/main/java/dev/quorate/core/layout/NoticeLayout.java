@@ -64,7 +64,12 @@ public final class NoticeLayout {
             case Notice.HostSpill spill -> of(spill.toHostLines(), limits);
             case Notice.HealthSeen seen -> layOutHealth(seen, limits);
             case Notice.Incident incident ->
-                ReportLayout.inOneMessage(incident.report(), limits).withMentions(incident.calls());
+                ReportLayout.inOneMessage(incident.report(), "Say `diagnose` for the rest.", limits)
+                        .withMentions(incident.calls());
+            // No chat shows a file to only one person of a room.
+            case Notice.Reported(_, var report, var audience)
+            when audience == Notice.Audience.CONFIDENTIAL && report.file().isEmpty() ->
+                ReportLayout.inOneMessage(report, "The rest does not fit into a private message.", limits);
             case Notice.Reported reported -> ReportLayout.of(reported.report(), limits);
             case Notice.QuorumShown _, Notice.PlanAttached _ -> layOutText("", notice.text(), limits);
             case Notice.Answered(var text, _) -> layOutText("", text, limits);

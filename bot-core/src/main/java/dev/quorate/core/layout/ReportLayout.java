@@ -25,14 +25,14 @@ final class ReportLayout {
         return of(Report.of(rows.toList()).offering(refused.commands()), limits);
     }
 
-    /// For a message of the watch, which must not depend on a file. The layout still has one if rows were cut.
-    static MessageLayout inOneMessage(Report report, MessageSizeLimits limits) {
+    /// For a message that must not depend on a file. If rows were cut, it ends with `rest`, and still has the file.
+    static MessageLayout inOneMessage(Report report, String rest, MessageSizeLimits limits) {
         var layout = of(report, limits);
         if (layout.file().isEmpty()) {
             return layout;
         }
         var lines = new ArrayList<>(layout.lines());
-        lines.set(lines.size() - 1, Line.of("").andWithBackticks("Say `diagnose` for the rest."));
+        lines.set(lines.size() - 1, Line.of("").andWithBackticks(rest));
         return new MessageLayout(lines, layout.columns(), false, layout.file()).withButtons(report.buttons());
     }
 

@@ -22,6 +22,8 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
     /// Limits the work for a text that is one long word with many names in it.
     private static final int LONGEST_VALUE = 4096;
 
+    private static final int LONGEST_USER = 200;
+
     /// Returns null unless a name begins at `at`, and has a value.
     static @Nullable Assignment findAt(String text, int at) {
         if (at > 0 && isNamePart(text.charAt(at - 1)) && !TextScan.isAfterEscape(text, at)) {
@@ -73,10 +75,14 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
     /// Returns this assignment with the part of its value that follows the first colon.
     @Nullable
     Assignment findPartAfterColon() {
-        var colon = TextScan.skipWhile(text, valueStart, c -> TextScan.isTokenPart(c) || c == '.' || c == '@');
-        // In `USER:PASSWORD@HOST:PORT`, the first colon assigns nothing.
-        var followsColon = text.charAt(valueStart - 1) == ':';
-        if (followsColon || colon == valueStart || !TextScan.hasCharAt(text, colon, ':')) {
+        var colon = valueStart;
+        while (colon - valueStart < LONGEST_USER && colon < text.length() && ": ,\n".indexOf(text.charAt(colon)) < 0) {
+            colon++;
+        }
+        // In `USER:PASSWORD@HOST:PORT` and in `${USER:-root}`, the first colon begins no password.
+        var isOtherColon =
+                text.charAt(valueStart - 1) == ':' || (valueBeginsWith("${") && text.startsWith(":-", colon));
+        if (isOtherColon || colon == valueStart || !TextScan.hasCharAt(text, colon, ':')) {
             return null;
         }
         var isQuoted = colon + 1 < text.length() && isQuote(text.charAt(colon + 1));
@@ -87,7 +93,10 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
     int findValueEnd() {
         var quote = findOpeningQuote();
         if (quote >= 0) {
-            return findClosingQuote(quote);
+            var closing = findClosingQuote(quote);
+            // A shell joins `'a'"b"` into one word.
+            var goesOn = isSetting && closing + 1 < text.length() && isQuote(text.charAt(closing + 1));
+            return goesOn && isQuote(text.charAt(closing)) ? findWordEnd(closing) : closing;
         }
         var end = findWordEnd(valueStart);
         return AUTH_SCHEMES.contains(text.substring(valueStart, end).toLowerCase(Locale.ROOT))
@@ -125,15 +134,22 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
     }
 
     private int findWordEnd(int start) {
-        var separators = isSetting ? "\"" : ",;&\"')}]<>`";
         var end = start;
-        while (isInReach(end) && text.charAt(end) > ' ' && separators.indexOf(text.charAt(end)) < 0) {
+        while (isInReach(end) && text.charAt(end) > ' ' && !isSeparator(end)) {
             end += isSetting && text.startsWith("\\ ", end) ? 2 : 1;
         }
         while (end > start && PUNCTUATION.indexOf(text.charAt(end - 1)) >= 0) {
             end--;
         }
         return end;
+    }
+
+    /// A quote ends a setting only where it can end a string of JSON.
+    private boolean isSeparator(int at) {
+        if (!isSetting) {
+            return ",;&\"')}]<>`".indexOf(text.charAt(at)) >= 0;
+        }
+        return text.charAt(at) == '"' && (at + 1 == text.length() || " \n,:;)]}\\".indexOf(text.charAt(at + 1)) >= 0);
     }
 
     private boolean isInReach(int at) {
@@ -151,10 +167,17 @@ record Assignment(String text, int nameStart, int nameEnd, int valueStart, boole
         }
         var next = TextScan.skipWhile(text, sign, c -> c <= ' ' || c == '\u00a0' || c == ',' || isQuoting(c));
         if (isFlag) {
-            var isNextFlag = TextScan.hasCharAt(text, next, '-') || text.startsWith(", ", nameEnd);
-            return next == nameEnd || isNextFlag ? -1 : next;
+            return isValueOfFlag(text, nameEnd, next) ? next : -1;
         }
         return next > nameEnd && !TextScan.isBlank(text.charAt(nameEnd)) ? findValueOfField(text, next) : -1;
+    }
+
+    /// A flag has no value if it ends its line or a part of a sentence, or if another flag follows.
+    private static boolean isValueOfFlag(String text, int nameEnd, int next) {
+        return next > nameEnd
+                && !text.startsWith(", ", nameEnd)
+                && !text.startsWith("\n", nameEnd)
+                && (!text.startsWith("--", next) || isQuote(text.charAt(next - 1)));
     }
 
     private static int findValueOfField(String text, int at) {

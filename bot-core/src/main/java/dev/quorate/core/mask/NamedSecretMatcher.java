@@ -15,7 +15,7 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
     /// These count only as the last word of a name.
     private static final List<String> SHORT_PASSWORD_NAMES = List.of("pass", "pwd", "pw");
 
-    private static final List<String> LOGIN_NAMES = List.of("user", "username", "u");
+    private static final List<String> LOGIN_NAMES = List.of("user", "username", "u", "dsn");
 
     /// Endings of names that are not secrets: `password-file` and `auth-token-ttl` only describe one,
     /// `initial-cluster-token` only tells clusters apart, and `--tls-secret` takes the name of a Kubernetes Secret.
@@ -40,10 +40,10 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
             List.of("unrecognized environment variable ", "\"environment-variable\":\"");
 
     private static final List<String> HARMLESS_VALUES =
-            List.of("true", "false", "null", "nil", "none", "redacted", "simple", "");
+            List.of("true", "false", "null", "nil", "none", "redacted", "simple");
 
-    /// What our own advice has where people are to fill in a secret.
-    private static final List<String> PLACEHOLDERS = List.of("PASSWORD", "VALUE");
+    /// What our own advice has where people are to fill in a secret, and what follows a flag's name in a sentence.
+    private static final List<String> PLACEHOLDERS = List.of("PASSWORD", "VALUE", "and", "or", "from", "in", "is");
 
     private static final int SHORTEST_TOKEN = 8;
 
@@ -56,7 +56,7 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
         }
         var end = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || "+/=.~".indexOf(c) >= 0);
         var token = text.substring(start, end);
-        return token.length() >= SHORTEST_TOKEN && !isPlainWord(token)
+        return token.length() >= SHORTEST_TOKEN && !isPlainWord(token) && !isTicket(token)
                 ? new Span(length == 6 ? "bearer" : "basic", start, end)
                 : null;
     }
@@ -85,9 +85,10 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
             return WORDS_BEFORE_KEY.stream().anyMatch(found::follows);
         }
         if (found.isSetting() && found.lastWordOfName().equals("key")) {
-            return !isFile(found);
+            return !isFile(found) && !isTicket(found.value());
         }
-        if (SHORT_PASSWORD_NAMES.contains(found.lastWordOfName())) {
+        var isJoined = found.isSetting() && name.endsWith("pass") && !name.endsWith("bypass");
+        if (isJoined || SHORT_PASSWORD_NAMES.contains(found.lastWordOfName())) {
             return !found.isBareColon() && !found.name().equals("PWD");
         }
         return (PASSWORD_NAMES.stream().anyMatch(name::contains)
@@ -105,6 +106,8 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
         }
         var value = found.value();
         return value.length() < SHORTEST_TOKEN
+                || value.startsWith("/")
+                || isTicket(value)
                 || value.chars().noneMatch(Character::isDigit)
                 || value.chars().noneMatch(Character::isLetter);
     }
@@ -125,6 +128,7 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
         }
         var value = found.value();
         var isHarmless = HARMLESS_VALUES.contains(TextScan.normalizeName(value))
+                || value.chars().allMatch(c -> c == '*' || c == '-' || c == '}')
                 || UrlSecretMatcher.isOnlyServers(value)
                 || (!guesses && PLACEHOLDERS.contains(value));
         return isHarmless ? null : new Span("secret", found.valueStart(), found.valueStart() + value.length());
@@ -142,6 +146,15 @@ record NamedSecretMatcher(boolean guesses) implements SecretPattern {
         return found.valueBeginsWith("/")
                 || found.value().endsWith(".pem")
                 || found.value().endsWith(".key");
+    }
+
+    /// People give `OPS-4711` or `CHG0012345` as a reason.
+    private static boolean isTicket(String value) {
+        var letters = TextScan.skipWhile(value, 0, c -> c >= 'A' && c <= 'Z');
+        var number = TextScan.hasCharAt(value, letters, '-') ? letters + 1 : letters;
+        return letters > 1
+                && number < value.length()
+                && TextScan.skipWhile(value, number, Character::isDigit) == value.length();
     }
 
     private static boolean isPlainWord(String token) {

@@ -6,7 +6,7 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The one mask for secrets. All text passes it on its way to a chat, a terminal, a file, the page, an export or
-/// Alertmanager, and so does every message that people send.
+/// Alertmanager.
 ///
 /// [#apply] hides only what is a secret by its form, so that sentences stay whole and printed scripts still work.
 /// [#applyWithGuesses] is for text from hosts, where it is better to hide too much. Masked text passes unchanged.
@@ -121,8 +121,8 @@ public final class SecretMask {
         if (c == '[' && isMarker(text, at)) {
             return text.indexOf(']', at) + 1;
         }
-        if (c == '/' && !guesses && (at == 0 || " \n`".indexOf(text.charAt(at - 1)) >= 0)) {
-            return TextScan.skipWhile(text, at, next -> next > ' ' && "?:\"'`".indexOf(next) < 0);
+        if (c == '/' && !guesses && (at == 0 || " \n`\"'".indexOf(text.charAt(at - 1)) >= 0)) {
+            return TextScan.skipWhile(text, at, next -> next > ' ' && "?\"'`".indexOf(next) < 0);
         }
         return c < ASCII_SIZE ? at : at + 1;
     }

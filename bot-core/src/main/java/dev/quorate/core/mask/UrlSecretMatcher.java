@@ -29,20 +29,35 @@ final class UrlSecretMatcher {
 
     private UrlSecretMatcher() {}
 
-    /// A password may hold `@`, `#` or `?`. A short name without a password is hidden only as a guess, and so
+    /// A password may hold `@`, `#`, `?` or `/`. A short name without a password is hidden only as a guess, and so
     /// is the `USER:PASSWORD` of our advice.
     static @Nullable Span matchUserInfo(String text, int at, boolean guesses) {
         var start = skipPattern(text, at, "://");
         if (start < 0) {
             return null;
         }
-        var authority = text.substring(start, TextScan.skipWhile(text, start, c -> c > ' ' && "/\"<>".indexOf(c) < 0));
+        var end = TextScan.skipWhile(text, start, c -> c > ' ' && "/\"<>".indexOf(c) < 0);
+        var authority = text.substring(start, hasPasswordWithSlash(text, start, end) ? findPathEnd(text, end) : end);
         var login = authority.substring(0, Math.max(0, authority.lastIndexOf('@')));
         var isSecret = guesses
                 || (login.contains(":") ? !login.endsWith(":PASSWORD") : login.length() >= SHORTEST_TOKEN_AS_USER);
         return isSecret && !login.isEmpty() && !login.startsWith(SecretMask.MARKER_PREFIX)
                 ? new Span("userinfo", start, start + login.length())
                 : null;
+    }
+
+    /// What follows the colon is no port, and no other server of a list.
+    private static boolean hasPasswordWithSlash(String text, int start, int end) {
+        var colon = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || c == '.');
+        return TextScan.hasCharAt(text, end, '/')
+                && TextScan.hasCharAt(text, colon, ':')
+                && text.substring(start, end).indexOf('@') < 0
+                && TextScan.skipWhile(text, colon + 1, Character::isDigit) < end
+                && text.charAt(end - 1) != ':';
+    }
+
+    private static int findPathEnd(String text, int from) {
+        return TextScan.skipWhile(text, from, c -> c > ' ' && ":\"<>".indexOf(c) < 0);
     }
 
     /// The token is the last part of the path, whichever server hands it out. A login in the URL is hidden with it.

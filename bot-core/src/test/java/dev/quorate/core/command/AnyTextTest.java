@@ -3,7 +3,6 @@ package dev.quorate.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.List;
@@ -85,8 +84,8 @@ final class AnyTextTest {
                         "if it ")
                 .forEach(piece -> {
                     var text = "etcdctl --user " + piece.repeat(61_000 / piece.length());
-                    var took = ProcessorTime.of(
-                            () -> assertThat(meaning(SecretMask.apply(text))).isNotNull());
+                    var took = ProcessorTime.of(() ->
+                            assertThat(meaning(EtcdctlCall.maskPasswords(text))).isNotNull());
                     assertThat(took).as(piece).isLessThan(Duration.ofSeconds(2));
                 });
     }

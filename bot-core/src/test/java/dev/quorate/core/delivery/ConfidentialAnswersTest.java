@@ -75,6 +75,34 @@ final class ConfidentialAnswersTest {
     }
 
     @Test
+    void a_restart_during_an_outage_of_the_whole_chat_shows_it_to_nobody_else() {
+        post.chat.script(_ -> Fate.UNREACHED);
+        ask(SECRET);
+        post.run(Duration.ZERO);
+        assertThat(post.outbox.isEmpty()).isFalse();
+        post.restart();
+        post.chat.script(_ -> Fate.WELL);
+        post.run(Duration.ofMinutes(20));
+
+        assertThat(post.chat.secrets).singleElement().asString().contains(SECRET);
+        assertThat(othersMayRead()).doesNotContain(SECRET);
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void a_refusal_after_a_crash_shows_it_to_nobody_else() {
+        var isFirst = new AtomicBoolean(true);
+        post.chat.refuse(SECRET, new Result.Refused<>("closed", "", Result.Scope.THREAD));
+        post.chat.script(_ -> isFirst.getAndSet(false) ? Fate.CRASH_AFTER : Fate.WELL);
+        ask(SECRET);
+        post.run(Duration.ofMinutes(5));
+
+        assertThat(post.crashes()).isOne();
+        assertThat(othersMayRead()).contains(REFUSAL).doesNotContain(SECRET);
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    @Test
     void its_file_is_not_uploaded() {
         ask(PlainRendering.NEEDS_A_FILE);
         post.run(Duration.ofMinutes(1));

@@ -77,10 +77,14 @@ public final class ConsoleProtocol {
         };
     }
 
-    /// Every line for a terminal is written here, so secrets are masked here.
+    /// Every line that the bot sends to a terminal is written here, so secrets are masked here.
+    static String toMaskedLine(JsonNode node) {
+        return toLine(mask(node));
+    }
+
     public static String toLine(JsonNode node) {
         try {
-            return JSON.writeValueAsString(mask(node));
+            return JSON.writeValueAsString(node);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree of JSON can always be written", e);
         }

@@ -10,7 +10,7 @@ record RoomLine(long number, String forListed, String forStranger) {
     }
 
     static String write(long number, ObjectNode line) {
-        return ConsoleProtocol.toLine(line.deepCopy().put("seq", number));
+        return ConsoleProtocol.toMaskedLine(line.deepCopy().put("seq", number));
     }
 
     String jsonFor(ConsoleRoom.Reader reader) {

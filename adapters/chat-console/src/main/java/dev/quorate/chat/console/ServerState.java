@@ -105,17 +105,17 @@ final class ServerState {
     String welcomeLine(String room, String who) {
         var welcome =
                 ConsoleProtocol.newObject().put("room", room).put("who", who).put("boot", bootMicros);
-        return ConsoleProtocol.toLine(ConsoleProtocol.newObject().set("welcome", welcome));
+        return ConsoleProtocol.toMaskedLine(ConsoleProtocol.newObject().set("welcome", welcome));
     }
 
     String ackLine(String thread) {
-        return ConsoleProtocol.toLine(ConsoleProtocol.newObject().put("heard", thread));
+        return ConsoleProtocol.toMaskedLine(ConsoleProtocol.newObject().put("heard", thread));
     }
 
     String candidatesLine(String typed) {
         var line = ConsoleProtocol.newObject();
         completion.apply(typed).forEach(line.putArray("candidates")::add);
-        return ConsoleProtocol.toLine(line);
+        return ConsoleProtocol.toMaskedLine(line);
     }
 
     ObjectNode relayedLine(Place place, String who, String text) {
@@ -123,15 +123,16 @@ final class ServerState {
     }
 
     String answerLine(Place place, String text) {
-        return ConsoleProtocol.toLine(jsonAt(place).textFields("answer", text).node());
+        return ConsoleProtocol.toMaskedLine(
+                jsonAt(place).textFields("answer", text).node());
     }
 
     String errorLine(String text) {
-        return ConsoleProtocol.toLine(jsonAt(new Place("", "")).errorJson(text));
+        return ConsoleProtocol.toMaskedLine(jsonAt(new Place("", "")).errorJson(text));
     }
 
     String internalErrorLine(Place place) {
-        return ConsoleProtocol.toLine(jsonAt(place)
+        return ConsoleProtocol.toMaskedLine(jsonAt(place)
                 .errorJson("An internal error occurred, and your command was not run. The bot's log has the stack"
                         + " trace. Ask `status`, then repeat the command."));
     }
