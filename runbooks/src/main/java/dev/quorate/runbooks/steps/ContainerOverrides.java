@@ -67,10 +67,11 @@ record ContainerOverrides(
                 .orElseThrow();
         var left = ExecStartArguments.listFlags(run.command());
         var takesOptions = run.imageAt() == unit.expanded(arguments).size();
+        var variables = new TreeMap<>(container.environment());
         if (left.contains("discovery-endpoints") && dropped.test("--discovery-endpoints")) {
             return refuse("has `--discovery-endpoints` in a variable", "Write that flag into ExecStart itself.");
         }
-        if (!takesOptions && settings.keySet().stream().anyMatch(container.environment()::containsKey)) {
+        if (!takesOptions && settings.keySet().stream().anyMatch(variables::containsKey)) {
             return refuse(
                     "has its image and other words in one variable",
                     "Write the image as a word of its own in ExecStart.");
@@ -79,7 +80,6 @@ record ContainerOverrides(
         Stream.of("discovery", "discovery-srv")
                 .filter(flag -> left.contains(flag) && dropped.test("--" + flag))
                 .forEach(flag -> wanted.put(SettingNames.toVariable(flag), ""));
-        var variables = new TreeMap<>(container.environment());
         var flags = new ArrayList<String>();
         wanted.forEach((variable, value) -> {
             if (takesOptions && !left.contains(SettingNames.toFlag(variable))) {
