@@ -53,6 +53,7 @@ find_busybox() {
 # Prints the folder below which usr/sbin/sshd is. It is only unpacked, because installing it would open port 22. Debian
 # names the package of libNAME.so.N as libNAMEN.
 find_sshd() {
+  [[ -z ${QUORATE_SSHD_ROOT:-} ]] || { echo "$QUORATE_SSHD_ROOT" && return; }
   [[ ! -x /usr/sbin/sshd ]] || { echo / && return; }
   local folder=$tools/openssh-server package
   unpack_deb "$folder" openssh-server || return

@@ -86,6 +86,7 @@ record StubbedCheckout(Path root) {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("XDG_CACHE_HOME", root.resolve("cache").toString());
         environment.put("QUORATE_LAB_STATE", root.resolve("lab").toString());
+        environment.put("QUORATE_SSHD_ROOT", root.toString());
         environment.put("CI", "true");
         environment.remove("QUORATE_ETCD");
         return ScriptResult.of(command);
