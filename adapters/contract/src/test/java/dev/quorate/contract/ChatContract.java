@@ -163,7 +163,7 @@ public abstract class ChatContract {
                 List.of(),
                 List.of(),
                 List.of(step));
-        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
     }
 }

@@ -275,6 +275,7 @@ public abstract class JournalContract {
                                     Duration.ofMinutes(15),
                                     random.nextBoolean(),
                                     random.nextBoolean(),
+                                    random.nextBoolean(),
                                     random.nextBoolean())));
         }
 

@@ -175,7 +175,7 @@ public abstract class RenderingContract<M> {
                 asked.focus(),
                 List.of(hostile.get()),
                 asked.steps());
-        var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false);
+        var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, false);
         var votes = List.<Vote>of(
                 new Vote.Yes("bob", "unix:bob", plan.digest(), POSTED, Optional.empty(), Optional.empty()),
                 new Vote.No("carol", "unix:carol", plan.digest(), POSTED, hostile.get()));

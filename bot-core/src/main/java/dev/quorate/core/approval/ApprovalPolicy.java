@@ -35,9 +35,9 @@ public record ApprovalPolicy(Map<Risk, Rule> rules, Map<ClusterName, ApprovalPol
         var quarter = Duration.ofMinutes(15);
         return new ApprovalPolicy(
                 Map.of(
-                        Risk.CHANGING, new Rule(1, oncall, quarter, false, false, false),
-                        Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false, false),
-                        Risk.DISASTER, new Rule(2, oncall, quarter, true, true, false)),
+                        Risk.CHANGING, new Rule(1, oncall, quarter, false, false, false, false),
+                        Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false, false, false),
+                        Risk.DISASTER, new Rule(2, oncall, quarter, true, true, false, true)),
                 Map.of());
     }
 
@@ -46,7 +46,7 @@ public record ApprovalPolicy(Map<Risk, Rule> rules, Map<ClusterName, ApprovalPol
         return clusters.getOrDefault(cluster, new ApprovalPolicy(rules, Map.of()));
     }
 
-    /// Returns the rule that applies to this plan.
+    /// Returns the rule that applies to this plan, before it is [fitted][Rule#fitTo] to the team.
     public Rule ruleFor(Plan plan) {
         return forCluster(plan.ask().cluster()).ruleFor(plan.risk());
     }

@@ -4,12 +4,12 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Plan;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /// A plan submitted for approval, with the rule in force when it was posted, its expiry, and where it was requested.
 public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
-    public static Request of(Plan plan, ApprovalPolicy policy, Instant now, Origin origin) {
-        var rule = policy.ruleFor(plan);
+    public static Request of(Plan plan, Rule rule, Instant now, Origin origin) {
         return new Request(plan, rule, now, now.plus(rule.expires()), origin);
     }
 
@@ -39,6 +39,17 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
             return ", in the terminal";
         }
         return TerminalApproval.isMissing(this, votes) ? ", one of them in the terminal" : "";
+    }
+
+    /// Says why the plan needs this many approvals, if the size of the team has decided that.
+    public Optional<String> explainApprovals() {
+        if (!rule.fitsTeam()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                rule.approvals() == 1
+                        ? "One approval is enough, because fewer than two people besides " + asker() + " can approve."
+                        : "Two approvals are needed, because at least two people besides " + asker() + " can approve.");
     }
 
     /// How many more people must approve.

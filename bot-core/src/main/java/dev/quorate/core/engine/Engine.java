@@ -250,7 +250,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new RunControlHandler(rooms, recorder, notifier, people, policy, approvers, otherChats, expiry, clock),
                 new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new AckHandler(people, rooms, notifier, watch));
-        runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);
+        runResumer = new RunResumer(rooms, recorder, votes, policy, parts.people(), notifier, expiry, clock);
     }
 
     private List<ClusterReader> clusters() {

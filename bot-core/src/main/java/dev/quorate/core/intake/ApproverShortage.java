@@ -1,13 +1,18 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.run.Place;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,12 +25,28 @@ public record ApproverShortage(Rule rule, String why, boolean lacksLogin) {
 
     /// The people who can speak in the rooms of a cluster, and the names of those with a login for the terminal.
     public record Speakers(ClusterName cluster, List<Person> all, List<String> withLogin) {
+        /// The notifier has every configured chat, so one that is down never lowers the number of approvals.
+        static Speakers of(Inventory cluster, People people, Notifier notifier) {
+            var chats = cluster.rooms().stream()
+                    .map(room -> new Place(room, "").chat())
+                    .toList();
+            return of(
+                    cluster.name(),
+                    people,
+                    kind -> notifier.chatForAccounts(kind).stream().anyMatch(chat -> chats.contains(chat.chat())));
+        }
+
         /// `hasRoom` says whether accounts of a kind, such as `unix`, have a room of the cluster.
         public static Speakers of(ClusterName cluster, People people, Predicate<String> hasRoom) {
             var all = listWithAccount(people, hasRoom);
             var withLogin = listWithAccount(people, TerminalApproval.ACCOUNT_KIND::equals);
             return new Speakers(
                     cluster, all, withLogin.stream().map(Person::name).toList());
+        }
+
+        /// Returns the rule for this plan, with the number of approvals that these people need for it.
+        Rule fitRule(ApprovalPolicy policy, Plan plan) {
+            return policy.ruleFor(plan).fitTo(plan.ask().asker(), all);
         }
 
         private static List<Person> listWithAccount(People people, Predicate<String> isKind) {
@@ -37,12 +58,9 @@ public record ApproverShortage(Rule rule, String why, boolean lacksLogin) {
         }
     }
 
-    public static Optional<ApproverShortage> find(Rule rule, String asker, Speakers speakers) {
-        var names = speakers.all().stream()
-                .filter(person -> rule.allows(person) && !person.name().equals(asker))
-                .map(Person::name)
-                .sorted()
-                .toList();
+    public static Optional<ApproverShortage> find(Rule written, String asker, Speakers speakers) {
+        var rule = written.fitTo(asker, speakers.all());
+        var names = rule.listApprovers(asker, speakers.all());
         if (names.size() < rule.approvals()) {
             var why =
                     "It needs " + Amounts.count(rule.approvals(), "approval") + " from " + rule.groupNames() + " (not "

@@ -10,7 +10,6 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.Requester;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.runner.RunQueue;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ record ChatRequester(
 
     @Override
     public Planned requireApprovers(Plan plan) {
-        var speakers = ApproverShortage.Speakers.of(queue.name(), handler.people(), this::hasRoom);
+        var speakers = ApproverShortage.Speakers.of(queue.inventory(), handler.people(), handler.notifier());
         return ApproverShortage.find(handler.policy().ruleFor(plan), plan.ask().asker(), speakers)
                 .<Planned>map(shortage -> shortage.toRefusal(
                         formatCommand(plan.ask()), incoming.account().chat()))
@@ -65,12 +64,6 @@ record ChatRequester(
     @Override
     public ClusterState observeAsForQuestion() throws InterruptedException {
         return handler.questions().observeHealth(queue.cluster(), List.of());
-    }
-
-    private boolean hasRoom(String accountKind) {
-        return handler.notifier().chatForAccounts(accountKind).stream()
-                .anyMatch(chat -> queue.inventory().rooms().stream()
-                        .anyMatch(room -> new Place(room, "").chat().equals(chat.chat())));
     }
 
     /// Returns the request as one would type it in this room, without its reason.

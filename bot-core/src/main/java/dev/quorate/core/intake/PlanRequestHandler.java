@@ -91,7 +91,7 @@ public record PlanRequestHandler(
                 return;
             }
         }
-        recorder.propose(toRequest(plan, incoming), place, mirrorPlaces(queue, incoming));
+        recorder.propose(toRequest(plan, incoming, queue), place, mirrorPlaces(queue, incoming));
     }
 
     /// Compares the titles, which name the member however it was typed, and the fingerprints: a plan for a cluster
@@ -131,7 +131,7 @@ public record PlanRequestHandler(
         made.forAsker()
                 .map(report -> new Notice.Reported("", report.toBeContinued(), incoming.confidentialAudience()))
                 .ifPresent(report -> notifier.tell(incoming.place(), report));
-        var proposed = new RunEvent.Proposed(toRequest(made.plan(), incoming), incoming.place(), List.of());
+        var proposed = new RunEvent.Proposed(toRequest(made.plan(), incoming, queue), incoming.place(), List.of());
         var progress = RunProgress.of(List.of(new RunEntry(new RunId("preview"), 1, clock.now(), proposed)));
         var card = Card.of(progress, endpointChooser.chooseEndpoint(progress));
         var script = RequestPlanner.writeScript(made.plan(), made.seen(), queue.cluster());
@@ -146,11 +146,13 @@ public record PlanRequestHandler(
     }
 
     /// Records all accounts of the asker, so that none of them can approve the plan.
-    private Request toRequest(Plan plan, IncomingMessage incoming) {
+    private Request toRequest(Plan plan, IncomingMessage incoming, RunQueue queue) {
         var own = people.accounts(plan.ask().asker()).stream().map(People.Account::toString);
         var accounts = Stream.concat(Stream.of(incoming.account().toString()), own.sorted())
                 .distinct()
                 .toList();
-        return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.bootId(), clock.elapsed()));
+        var rule = ApproverShortage.Speakers.of(queue.inventory(), people, notifier)
+                .fitRule(policy, plan);
+        return Request.of(plan, rule, clock.now(), new Origin(accounts, clock.bootId(), clock.elapsed()));
     }
 }

@@ -226,7 +226,8 @@ public record QuietHandler(
                         + scope.effect();
         var ask = new Ask(QuietPeriods.RUNBOOK, queue.name(), Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
-        var request = Request.of(toRecordedPlan(title, ask, now), policy, now, origin);
+        var plan = toRecordedPlan(title, ask, now);
+        var request = Request.of(plan, policy.ruleFor(plan), now, origin);
         var summary = title + ". This needs no approval, and changes nothing in etcd.";
         recorder.recordWithoutRun(request, incoming.place(), summary);
         scope.setEnd().accept(until);

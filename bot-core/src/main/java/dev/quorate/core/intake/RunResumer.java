@@ -3,10 +3,14 @@ package dev.quorate.core.intake;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Permit;
+import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEvent;
@@ -22,6 +26,8 @@ public record RunResumer(
         RunRecorder recorder,
         VoteHandler votes,
         ApprovalPolicy policy,
+        People people,
+        Notifier notifier,
         PlanExpiry expiry,
         Clock clock) {
     private static final String AFTER_RESTART_TEXT = "Quorate was restarted or reloaded. ";
@@ -138,7 +144,8 @@ public record RunResumer(
     /// rule is the same, reviews the votes, because the configured people may have changed. Only a plan
     /// that stays open is said to be still waiting.
     private void reviewWaitingPlan(RunProgress found) {
-        var hasNewRule = !policy.ruleFor(found.plan()).equals(found.request().rule());
+        var hasNewRule =
+                !findCurrentRule(found.plan()).demandsSameAs(found.request().rule());
         var waiting = recorder.append(
                 found.run(),
                 hasNewRule || expiry.isExpired(found)
@@ -152,6 +159,14 @@ public record RunResumer(
         } else {
             votes.revalidateVotes(waiting);
         }
+    }
+
+    /// Counts the team again, so that a vote that was given as one of two never starts the plan alone.
+    private Rule findCurrentRule(Plan plan) {
+        return rooms.findQueue(plan.ask().cluster())
+                .map(queue -> ApproverShortage.Speakers.of(queue.inventory(), people, notifier))
+                .map(speakers -> speakers.fitRule(policy, plan))
+                .orElseGet(() -> policy.ruleFor(plan));
     }
 
     private void markNeedsPerson(RunProgress progress, HaltCode code, String why, List<String> choices) {

@@ -163,6 +163,7 @@ record CardSummaryRows(Card card) {
         rows.addAll(remarkRows("Patroni", Remark.Kind.PATRONI));
         rows.addAll(remarkRows("Kubernetes", Remark.Kind.KUBERNETES));
         rows.addAll(remarkRows("Untested", Remark.Kind.UNTESTED));
+        card.request().explainApprovals().ifPresent(why -> rows.add(new CardRow("Rule", Line.of(why))));
         return withPodNames(rows);
     }
 

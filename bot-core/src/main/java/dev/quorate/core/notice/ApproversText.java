@@ -50,7 +50,8 @@ public final class ApproversText {
             var rule = policy.ruleFor(risk);
             lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
                     + rule.groupNames() + (rule.terminalApproval() ? ", including one in the terminal" : "")
-                    + people.map(all -> ": " + listApprovers(rule, all)).orElse("") + ".");
+                    + people.map(all -> ": " + listApprovers(rule, all)).orElse("") + "."
+                    + (rule.fitsTeam() ? " One is enough if only one person besides the asker can approve." : ""));
         }
         return lines;
     }

@@ -30,7 +30,8 @@ class ApprovalDecisionTest {
     static final Person DAVE = new Person("dave", Set.of("sre"));
 
     static Request request(Plan plan, int approvals, boolean reason, boolean typeClusterName) {
-        var rule = new Rule(approvals, Set.of("etcd-oncall"), Duration.ofMinutes(15), reason, typeClusterName, false);
+        var rule = new Rule(
+                approvals, Set.of("etcd-oncall"), Duration.ofMinutes(15), reason, typeClusterName, false, false);
         return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
     }
 
@@ -73,7 +74,7 @@ class ApprovalDecisionTest {
 
     @Test
     void stored_approvals_from_a_chat_alone_permit_nothing_if_the_rule_demands_the_terminal() {
-        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, true);
+        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, true, false);
         var request = new Request(Plans.replace(), rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
         List<Vote> inChat = List.of(yes(request, BOB, "slack:U1", SOON), yes(request, CAROL, "slack:U2", SOON));
 
@@ -268,11 +269,11 @@ class ApprovalDecisionTest {
 
     @Test
     void a_policy_without_a_rule_for_a_risk_is_no_policy_and_reading_is_held_to_the_mildest() {
-        var rule = new Rule(1, Set.of("a"), Duration.ofMinutes(1), false, false, false);
+        var rule = new Rule(1, Set.of("a"), Duration.ofMinutes(1), false, false, false, false);
         assertThatThrownBy(() -> new ApprovalPolicy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule), Map.of()))
                 .hasMessageContaining("no rule for disaster");
         var rules = new EnumMap<Risk, Rule>(Risk.class);
-        var mild = new Rule(1, Set.of("b"), Duration.ofMinutes(1), false, false, false);
+        var mild = new Rule(1, Set.of("b"), Duration.ofMinutes(1), false, false, false, false);
         rules.put(Risk.CHANGING, mild);
         rules.put(Risk.DESTRUCTIVE, rule);
         rules.put(Risk.DISASTER, rule);
@@ -282,11 +283,11 @@ class ApprovalDecisionTest {
     @Test
     void a_rule_that_lets_nobody_approve_or_wants_no_approval_cannot_be_made() {
         var time = Duration.ofMinutes(1);
-        assertThatThrownBy(() -> new Rule(0, Set.of("a"), time, false, false, false))
+        assertThatThrownBy(() -> new Rule(0, Set.of("a"), time, false, false, false, false))
                 .hasMessageContaining("at least one");
-        assertThatThrownBy(() -> new Rule(1, Set.of(), time, false, false, false))
+        assertThatThrownBy(() -> new Rule(1, Set.of(), time, false, false, false, false))
                 .hasMessageContaining("at least one");
-        assertThatThrownBy(() -> new Rule(1, Set.of("a"), Duration.ZERO, false, false, false))
+        assertThatThrownBy(() -> new Rule(1, Set.of("a"), Duration.ZERO, false, false, false, false))
                 .hasMessageContaining("some time");
     }
 }

@@ -27,7 +27,7 @@ class PermitTest {
 
     @Test
     void a_request_says_how_many_of_whom_it_needs_and_who_does_not_count() {
-        var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         var request = new Request(
                 Plans.replace(), rule, ApprovalDecisionTest.POSTED, ApprovalDecisionTest.SOON, Origin.UNKNOWN);
         assertThat(request.describeNeededVotes()).isEqualTo("needs 2 approvals from etcd-oncall or sre (not alice)");
@@ -36,7 +36,8 @@ class PermitTest {
     @Test
     void a_request_is_held_to_the_standard_rule_of_its_plan_s_risk() {
         var plan = Plans.replace();
-        var request = Request.of(plan, ApprovalPolicy.defaults(), ApprovalDecisionTest.POSTED, Origin.UNKNOWN);
+        var request =
+                Request.of(plan, ApprovalPolicy.defaults().ruleFor(plan), ApprovalDecisionTest.POSTED, Origin.UNKNOWN);
         assertThat(request.plan()).isEqualTo(plan);
         assertThat(request.rule()).isEqualTo(ApprovalPolicy.defaults().ruleFor(plan.risk()));
         assertThat(request.expires())

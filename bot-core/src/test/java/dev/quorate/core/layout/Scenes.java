@@ -40,11 +40,12 @@ import java.util.TreeMap;
 public final class Scenes {
     public static final Instant AT = Instant.parse("2026-11-22T02:11:40Z");
     public static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
-    public static final Rule ONE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+    public static final Rule ONE =
+            new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
     public static final Rule WITH_REASON =
-            new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false);
+            new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false);
     public static final Rule TWO =
-            new Rule(2, Set.of("etcd-oncall", "platform-leads"), Duration.ofMinutes(15), true, true, false);
+            new Rule(2, Set.of("etcd-oncall", "platform-leads"), Duration.ofMinutes(15), true, true, false, false);
     private static final MemberId DEAD = member(2);
     private static final String UNIT = "etcd2.service";
     private static final String DROP_IN = "/etc/systemd/system/etcd2.service.d/zz-quorate-20261122T021140Z.conf";

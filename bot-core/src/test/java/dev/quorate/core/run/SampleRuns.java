@@ -29,7 +29,7 @@ public final class SampleRuns {
 
     public static Request request() {
         var plan = Plans.replace();
-        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
     }
 

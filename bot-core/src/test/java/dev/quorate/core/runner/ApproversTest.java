@@ -173,7 +173,8 @@ final class ApproversTest {
     }
 
     private static RunProgress run(int approvals, Place place, Vote... votes) {
-        var rule = new Rule(approvals, Set.of("leads", "etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        var rule =
+                new Rule(approvals, Set.of("leads", "etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         var request = new Request(Plans.replace(), rule, NOW, NOW.plus(rule.expires()), Origin.UNKNOWN);
         var events = new ArrayList<RunEvent>(List.of(new RunEvent.Proposed(request, place, List.of())));
         Arrays.stream(votes)

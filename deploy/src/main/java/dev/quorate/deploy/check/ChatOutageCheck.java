@@ -1,9 +1,12 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.config.Configuration;
 import java.util.ArrayList;
@@ -35,7 +38,7 @@ final class ChatOutageCheck {
             var chats = new TreeSet<String>();
             cluster.rooms().forEach(room -> chats.add(new Place(room, "").chat()));
             if (chats.remove(chat)) {
-                findGap(configuration, cluster.name(), chats)
+                findGap(configuration, cluster, chats)
                         .ifPresent(gap -> gaps.computeIfAbsent(gap, _ -> new ArrayList<>())
                                 .add(cluster.name()));
             }
@@ -60,8 +63,17 @@ final class ChatOutageCheck {
         return lines;
     }
 
+    /// Whether one of those who are present can ask for a plan that the others approve. The whole team decides the
+    /// number of approvals.
+    private static boolean canApprove(List<Person> present, Rule rule, List<Person> team) {
+        return present.stream()
+                .map(Person::name)
+                .anyMatch(asker -> rule.listApprovers(asker, present).size()
+                        >= rule.fitTo(asker, team).approvals());
+    }
+
     /// Leaves out a rule that all people together cannot meet, because [PolicyCheck] reports it.
-    private static Optional<Gap> findGap(Configuration configuration, ClusterName cluster, Set<String> otherChats) {
+    private static Optional<Gap> findGap(Configuration configuration, Inventory cluster, Set<String> otherChats) {
         var people = configuration.people();
         var accountKeys = otherChats.stream().map(PolicyCheck::toAccountKind).toList();
         var names = new HashSet<String>();
@@ -69,15 +81,17 @@ final class ChatOutageCheck {
         var left = people.all().stream()
                 .filter(person -> names.contains(person.name()))
                 .toList();
-        var policy = configuration.policy().forCluster(cluster);
+        var policy = configuration.policy().forCluster(cluster.name());
+        var speakers = PolicyCheck.findSpeakers(configuration, cluster);
+        var team = speakers.all();
         var risks = ApprovalPolicy.RISKS_WITH_RULE.stream()
-                .filter(risk -> policy.ruleFor(risk).canBeMetBy(people.all())
-                        && !policy.ruleFor(risk).canBeMetBy(left))
+                .filter(risk -> canApprove(people.all(), policy.ruleFor(risk), team)
+                        && !canApprove(left, policy.ruleFor(risk), team))
                 .toList();
         if (risks.isEmpty()) {
             return Optional.empty();
         }
-        var rule = policy.ruleFor(risks.getLast());
+        var rule = PolicyCheck.fitToSmallest(policy.ruleFor(risks.getLast()), List.of(speakers));
         var needed = "an asker and " + Amounts.count(rule.approvals(), "approver") + " from " + rule.groupNames();
         var advice = otherChats.isEmpty()
                 ? "add the console or a second chat to `chats` and to the cluster's `rooms`, with accounts under"

@@ -12,14 +12,15 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.config.Configuration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks that the requests of everybody who can ask for a plan could be approved. A team that is still too small for
-/// a default rule only gets a warning, because that is how every installation begins.
+/// Checks that the requests of everybody who can ask for a plan could be approved. A single person only gets a
+/// warning, because that is how every installation begins.
 public final class PolicyCheck {
     private static final int MAX_NAMED_CLUSTERS = 3;
 
@@ -47,14 +48,9 @@ public final class PolicyCheck {
             var speakers = listSpeakers(configuration, Set.copyOf(clusters));
             for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
                 var rule = policy.ruleFor(risk);
-                var size = checkGroupSize(configuration, risk.word() + where, rule);
-                var isNewTeam = configuration.people().all().size() <= rule.approvals()
-                        && rule.equals(ApprovalPolicy.defaults().ruleFor(risk));
-                lines.add(
-                        isNewTeam
-                                ? size
-                                : findLockout(risk.word() + where, rule, speakers)
-                                        .orElse(size));
+                var name = risk.word() + where;
+                lines.add(findLockout(name, rule, speakers)
+                        .orElseGet(() -> checkGroupSize(configuration, name, fitToSmallest(rule, speakers))));
             }
         });
         return lines;
@@ -72,21 +68,36 @@ public final class PolicyCheck {
 
     /// Clusters whose rooms are in the same chats have the same speakers, so one stands for them all.
     private static List<Speakers> listSpeakers(Configuration configuration, Set<ClusterName> clusters) {
-        var byKinds = new LinkedHashMap<Set<String>, Speakers>();
+        var byChats = new LinkedHashMap<Set<String>, Speakers>();
         for (var cluster : configuration.inventories()) {
             if (clusters.contains(cluster.name())) {
-                byKinds.computeIfAbsent(
+                byChats.computeIfAbsent(
                         cluster.rooms().stream()
-                                .map(room -> toAccountKind(new Place(room, "").chat()))
+                                .map(room -> new Place(room, "").chat())
                                 .collect(Collectors.toSet()),
-                        kinds -> Speakers.of(cluster.name(), configuration.people(), kinds::contains));
+                        _ -> findSpeakers(configuration, cluster));
             }
         }
-        return List.copyOf(byKinds.values());
+        return List.copyOf(byChats.values());
+    }
+
+    static Speakers findSpeakers(Configuration configuration, Inventory cluster) {
+        var kinds = cluster.rooms().stream()
+                .map(room -> toAccountKind(new Place(room, "").chat()))
+                .toList();
+        return Speakers.of(cluster.name(), configuration.people(), kinds::contains);
     }
 
     static String toAccountKind(String chat) {
         return chat.equals("console") ? TerminalApproval.ACCOUNT_KIND : chat;
+    }
+
+    /// Returns the rule for the request that needs the fewest approvals.
+    static Rule fitToSmallest(Rule rule, List<Speakers> byCluster) {
+        return byCluster.stream()
+                .flatMap(speakers -> speakers.all().stream().map(asker -> rule.fitTo(asker.name(), speakers.all())))
+                .min(Comparator.comparingInt(Rule::approvals))
+                .orElse(rule);
     }
 
     private static Optional<CheckLine> findLockout(String name, Rule rule, List<Speakers> byCluster) {
@@ -121,6 +132,9 @@ public final class PolicyCheck {
                 ? CheckLine.warn(
                         what + "; if one of them requests the plan, too few are left to approve it",
                         "add " + (rule.approvals() + 1 - allowed) + " more to " + rule.groupNames())
-                : CheckLine.ok(what);
+                : CheckLine.ok(what
+                        + (rule.fitsTeam() && rule.approvals() == 1
+                                ? "; it needs 2 if two people besides the asker can approve"
+                                : ""));
     }
 }

@@ -39,7 +39,7 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
         ConfigErrors.readEach(sections.entrySet(), cluster -> {
             if (ClustersSection.isValidName(cluster.getKey())) {
                 var overrides = readOverrides(cluster.getValue().find("policy"));
-                var rules = extendTerminalApproval(applyOverrides(common, overrides));
+                var rules = extendDemands(applyOverrides(common, overrides));
                 ConfigErrors.readEach(ApprovalPolicy.RISKS_WITH_RULE, risk -> {
                     var field = overrides.getOrDefault(risk, written.getOrDefault(risk, root));
                     refuseEmptyGroups(risk, rules.ruleFor(risk), field);
@@ -47,12 +47,12 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
                         requireTerminal(risk, rules.ruleFor(risk), cluster.getValue(), field);
                     }
                 });
-                if (!rules.equals(extendTerminalApproval(common))) {
+                if (!rules.equals(extendDemands(common))) {
                     own.put(new ClusterName(cluster.getKey()), rules);
                 }
             }
         });
-        return new ApprovalPolicy(extendTerminalApproval(common).rules(), own);
+        return new ApprovalPolicy(extendDemands(common).rules(), own);
     }
 
     private static Map<Risk, YamlField> readOverrides(Optional<YamlField> policy) {
@@ -73,11 +73,12 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
         return new ApprovalPolicy(rules, Map.of());
     }
 
-    /// A demand for the terminal also holds for the riskier plans. Otherwise a chat could restore a whole cluster,
-    /// although it may not remove one member.
-    private static ApprovalPolicy extendTerminalApproval(ApprovalPolicy policy) {
+    /// A demand for the terminal also holds for the riskier plans, and a demand for several approvals keeps a small
+    /// team from lowering theirs. Otherwise people could restore a whole cluster who may not remove one member.
+    private static ApprovalPolicy extendDemands(ApprovalPolicy policy) {
         var rules = new EnumMap<Risk, Rule>(Risk.class);
         var isDemanded = false;
+        var milderNeedsSeveral = false;
         for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
             var rule = policy.ruleFor(risk);
             isDemanded |= rule.terminalApproval();
@@ -89,7 +90,9 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
                             rule.expires(),
                             rule.reason(),
                             rule.typeClusterName(),
-                            isDemanded));
+                            isDemanded,
+                            rule.fitsTeam() && !milderNeedsSeveral));
+            milderNeedsSeveral |= rule.approvals() > 1;
         }
         return new ApprovalPolicy(rules, Map.of());
     }
@@ -101,7 +104,8 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
                 section.read("expires", PolicySection::readExpiry, standard.expires()),
                 section.read("reason", PolicySection::readReasonRequired, standard.reason()),
                 section.read("type-cluster-name", YamlField::asBoolean, standard.typeClusterName()),
-                section.read("terminal-approval", YamlField::asBoolean, standard.terminalApproval()));
+                section.read("terminal-approval", YamlField::asBoolean, standard.terminalApproval()),
+                standard.fitsTeam() && section.find("approvals").isEmpty());
     }
 
     private static Duration readExpiry(YamlField field) {
@@ -127,7 +131,7 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
         }
         var allowed = people.get().countInGroups(rule.from());
         var isWritten = !field.keyPath().isEmpty();
-        if (isWritten && rule.approvals() > allowed) {
+        if (isWritten && !rule.fitsTeam() && rule.approvals() > allowed) {
             throw field.error("needs " + rule.approvals() + " approvals from "
                     + String.join(", ", groups) + ", which has only "
                     + Amounts.count(allowed, "person", "people")

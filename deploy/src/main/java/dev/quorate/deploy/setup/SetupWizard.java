@@ -237,7 +237,7 @@ public final class SetupWizard {
             }
             appendYamlKey(
                     "people:",
-                    "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
+                    "Who may ask and approve. A repair takes two people. In a larger team, a recovery takes three.");
             people.forEach(login -> appendYamlKey(
                     "  \"" + personNameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
@@ -316,7 +316,7 @@ public final class SetupWizard {
     }
 
     private List<String> askForPeople() throws SetupException {
-        dialog.say("A repair takes two people: one asks, another approves. Recovering a lost cluster takes three.");
+        dialog.say("A repair takes two people: one asks, another approves. In a larger team, a recovery takes three.");
         var self = ownLogin(environment);
         var logins = List.of(choices.people()
                 .or(() -> dialog.ask("Their logins on this machine [" + self + "]:"))

@@ -26,6 +26,9 @@ final class ChatOutageCheckTest {
 
     @Test
     void the_asker_does_not_count_as_an_approver() {
+        assertThat(check(cluster("prod", BOTH_ROOMS), "alice", "bob")).isEmpty();
+        dave = "dave: {slack: U0DAVE, groups: [etcd-oncall]}";
+
         assertThat(check(cluster("prod", BOTH_ROOMS), "alice", "bob"))
                 .containsExactly(
                         "warn  slack: if this chat is down, too few people can ask for and approve disaster plans in"

@@ -300,12 +300,12 @@ final class CheckRunnerTest {
     }
 
     @Test
-    void a_group_that_is_too_small_once_one_of_them_asks_is_a_warning() throws InterruptedException {
+    void two_people_can_approve_every_plan_by_default() throws InterruptedException {
         assertThat(lines())
                 .contains(
                         "ok    policy changing: needs 1 approval from etcd-oncall, which has 2 people",
-                        "warn  policy disaster: needs 2 approvals from etcd-oncall, which has 2 people; if one of them"
-                                + " requests the plan, too few are left to approve it  - add 1 more to etcd-oncall");
+                        "ok    policy disaster: needs 1 approval from etcd-oncall, which has 2 people; it needs 2 if"
+                                + " two people besides the asker can approve");
     }
 
     @Test

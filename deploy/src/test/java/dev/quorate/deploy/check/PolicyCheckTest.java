@@ -48,8 +48,10 @@ final class PolicyCheckTest {
     }
 
     @Test
-    void a_team_that_is_large_enough_for_a_default_rule_must_meet_it() {
-        assertThat(listFailures("", BOTH_ROOMS, "", "carol: {slack: U0CAROL, groups: [readers]}"))
+    void two_approvers_and_a_reader_fail_only_a_written_number() {
+        var reader = "carol: {slack: U0CAROL, groups: [readers]}";
+        assertThat(listFailures("", BOTH_ROOMS, "", reader)).isEmpty();
+        assertThat(listFailures("", BOTH_ROOMS, "disaster: {approvals: 2}", reader))
                 .first()
                 .asString()
                 .contains("policy disaster: a request of alice can never be approved");

@@ -155,11 +155,13 @@ final class MainTest {
 
     @Test
     void the_syntax_check_says_that_it_passed_and_warns_of_peer_ports_and_too_few_people() {
-        folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(":1\"", ":2380\""));
+        folder.write(ConfigurationFolder.CONSOLE_ONLY
+                .replace(":1\"", ":2380\"")
+                .replace("  bob: {unix: bob, groups: [etcd-oncall]}\n", ""));
         assertThat(quorate("check", "--syntax", "--config", config)).isZero();
         assertThat(out())
                 .startsWith("ok    " + config + ": valid")
-                .contains("warn  policy disaster", "warn  cluster lab: 2380");
+                .contains("warn  policy: only alice", "warn  cluster lab: 2380");
     }
 
     @Test

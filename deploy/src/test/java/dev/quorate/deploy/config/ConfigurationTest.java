@@ -18,6 +18,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigurationTest {
     @TempDir
@@ -122,11 +124,28 @@ final class ConfigurationTest {
 
     @Test
     void without_a_policy_the_rules_are_the_manuals() {
-        var written = read(ConfigurationFolder.WHOLE).policy();
+        var written = read(ConfigurationFolder.WHOLE.replace("{approvals: 2, from", "{from"))
+                .policy();
         var silent = read(ConfigurationFolder.CONSOLE_ONLY).policy();
         assertThat(silent).isEqualTo(written);
         assertThat(silent.ruleFor(Risk.DISASTER))
-                .isEqualTo(new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false));
+                .isEqualTo(new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        disaster: {expires: 1h}     | 1
+        disaster: {approvals: 2}    | 2
+        destructive: {approvals: 2} | 2
+        changing: {approvals: 2}    | 2
+        """)
+    void a_small_team_lowers_no_number_that_is_written(String rule, int approvals) {
+        var read = read(ConfigurationFolder.CONSOLE_ONLY + "policy: {" + rule + "}\n");
+        assertThat(read.policy()
+                        .ruleFor(Risk.DISASTER)
+                        .fitTo("alice", read.people().all())
+                        .approvals())
+                .isEqualTo(approvals);
     }
 
     @Test
@@ -135,9 +154,9 @@ final class ConfigurationTest {
                         + "policy: {destructive: {expires: 1h}, changing: {reason: required}}\n")
                 .policy();
         assertThat(policy.ruleFor(Risk.DESTRUCTIVE))
-                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofHours(1), true, false, false));
+                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofHours(1), true, false, false, false));
         assertThat(policy.ruleFor(Risk.CHANGING))
-                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false));
+                .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false));
     }
 
     @Test

@@ -49,7 +49,7 @@ final class KillableBot {
         this.halts = halts;
         this.journal = journal;
         var one = TestBot.approvals(1);
-        var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false);
+        var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, false);
         engine = TestBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
                 .cluster(kept.simulated().inventory(List.of("console:ops")), cluster)
                 .policy(new ApprovalPolicy(

@@ -73,7 +73,7 @@ public final class ForgeryStage implements AutoCloseable {
     }
 
     private static ApprovalPolicy policy() {
-        var rule = new Rule(1, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, true);
+        var rule = new Rule(1, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, true, false);
         var guarded =
                 new ApprovalPolicy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule), Map.of());
         return new ApprovalPolicy(ApprovalPolicy.defaults().rules(), Map.of(new ClusterName(GUARDED), guarded));

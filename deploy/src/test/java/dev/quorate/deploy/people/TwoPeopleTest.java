@@ -159,7 +159,8 @@ final class TwoPeopleTest {
 
     /// Somebody who never votes must approve too, so that no vote begins a run and each is counted by itself.
     private Engine engine() {
-        var rule = new Rule(ManyPeople.accounts().size(), Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, false);
+        var rule = new Rule(
+                ManyPeople.accounts().size(), Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false, false, false);
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         cluster.wipeMemberData(2);
         var configuration = configuration("  absent: {unix: absent, groups: [etcd-oncall]}\n");

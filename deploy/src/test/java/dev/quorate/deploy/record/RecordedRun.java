@@ -122,9 +122,9 @@ final class RecordedRun {
     static Request request(Plan plan, Instant posted) {
         var rules = new EnumMap<Risk, Rule>(Risk.class);
         for (var risk : List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER)) {
-            rules.put(risk, new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false));
+            rules.put(risk, new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false));
         }
-        return Request.of(plan, new ApprovalPolicy(rules, Map.of()), posted, Origin.UNKNOWN);
+        return Request.of(plan, new ApprovalPolicy(rules, Map.of()).ruleFor(plan), posted, Origin.UNKNOWN);
     }
 
     /// Writes the whole run.

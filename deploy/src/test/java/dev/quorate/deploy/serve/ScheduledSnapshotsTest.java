@@ -336,7 +336,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         var named = newest();
         var plan = restoreFrom(named);
         var place = new Place("console:ops", "");
-        var request = Request.of(plan, ApprovalPolicy.defaults(), clock.now(), Origin.UNKNOWN);
+        var request = Request.of(plan, ApprovalPolicy.defaults().ruleFor(plan), clock.now(), Origin.UNKNOWN);
         var waiting = RunProgress.of(List.of(
                 new RunEntry(new RunId("run"), 1, clock.now(), new RunEvent.Proposed(request, place, List.of()))));
         open.add(waiting);

@@ -127,7 +127,7 @@ final class ReleasedStore {
 
     static Engine served(String release, Path folder, Store store, WatchSettings watch, Clock clock)
             throws IOException {
-        var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false);
+        var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false);
         var engine =
                 configured(release, folder, store, clock).rule(two).watch(watch).build();
         // Slack has the old card and takes nothing new.

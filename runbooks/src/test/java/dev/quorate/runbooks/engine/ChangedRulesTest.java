@@ -120,10 +120,10 @@ final class ChangedRulesTest {
     }
 
     private static Rule one() {
-        return new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        return new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
     }
 
     private static Rule two() {
-        return new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        return new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
     }
 }

@@ -55,7 +55,7 @@ final class LateDeliveriesTest {
     void a_vote_that_comes_several_times_is_one_vote_also_when_two_are_needed() throws Exception {
         try (var room = new OutboxBot()) {
             room.dies();
-            room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+            room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
             room.returns();
             var plan = room.plan();
             var vote = room.said("bob", "approve " + plan, Addressing.ADDRESSED);

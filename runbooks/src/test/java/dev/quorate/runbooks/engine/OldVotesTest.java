@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// What counts after a start, by what is known of the record's past.
 final class OldVotesTest {
     private static String approvedByOneOfTwo(OutboxBot room) throws InterruptedException {
-        room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false);
+        room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         room.dies();
         room.returns();
         var plan = room.plan();

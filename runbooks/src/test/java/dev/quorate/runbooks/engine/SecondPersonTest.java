@@ -126,7 +126,7 @@ final class SecondPersonTest {
     @Test
     void what_root_says_for_somebody_counts_as_long_as_that_is_allowed_and_is_on_record_as_such() throws Exception {
         try (var room = new OutboxBot()) {
-            room.rule = new Rule(2, ONCALL, Duration.ofMinutes(15), false, false, false);
+            room.rule = new Rule(2, ONCALL, Duration.ofMinutes(15), false, false, false, false);
             room.allowAs = true;
             startsAgain(room);
             var plan = room.plan();

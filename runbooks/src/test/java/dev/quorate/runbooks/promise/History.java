@@ -445,7 +445,7 @@ final class History implements AutoCloseable {
 
     private Engine begun() {
         read = configuration;
-        var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false, false);
+        var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false, false, false);
         var interceptor = new ActionInterceptor(cluster, this::saving, this::changing);
         var made = TestBot.builder(machines.clock(machine), store)
                 .cluster(cluster.inventory(List.copyOf(ROOMS.values())), interceptor)

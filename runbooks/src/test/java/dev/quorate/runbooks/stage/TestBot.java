@@ -253,7 +253,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
 
     /// A rule that asks only for this many approvals from those on call.
     public static Rule approvals(int count) {
-        return new Rule(count, ON_CALL, Duration.ofMinutes(15), false, false, false);
+        return new Rule(count, ON_CALL, Duration.ofMinutes(15), false, false, false, false);
     }
 
     /// People who are on call, and have an account of their name in each of these chats.

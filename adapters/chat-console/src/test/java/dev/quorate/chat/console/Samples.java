@@ -117,7 +117,7 @@ public final class Samples {
     }
 
     private static Request request() {
-        var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false);
+        var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false);
         return new Request(plan(), rule, AT, AT.plus(rule.expires()), Origin.UNKNOWN);
     }
 

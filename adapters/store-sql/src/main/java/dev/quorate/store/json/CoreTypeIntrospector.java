@@ -76,6 +76,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> isComponent(part, Finding.class, 7)
                             || isComponent(part, AdviceCodecs.StoredRemedy.class, 3)),
             new FieldDefault("terminal approval", false, part -> isComponent(part, Rule.class, 5)),
+            new FieldDefault("fits team", false, part -> isComponent(part, Rule.class, 6)),
             new FieldDefault("incident turn", Optional.empty(), part -> isComponent(part, Notice.Incident.class, 5)),
             new FieldDefault("script", "", part -> isComponent(part, Notice.PlanPreviewed.class, 1)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
@@ -146,7 +147,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
 
     @Override
     public JsonInclude.Value findPropertyInclusion(Annotated part) {
-        if (part.getName().equals("terminalApproval")) {
+        if (part.getName().equals("terminalApproval") || part.getName().equals("fitsTeam")) {
             return JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, JsonInclude.Include.ALWAYS);
         }
         return isPlaceList(part)
