@@ -16,6 +16,7 @@ import java.util.Optional;
 
 /// A real etcd of one member on loopback, and etcdctl for it.
 public final class OneEtcd implements AutoCloseable {
+    private final Path binary;
     private final Path home;
     private final List<String> flags;
     private final Optional<Path> snapshot;
@@ -25,14 +26,24 @@ public final class OneEtcd implements AutoCloseable {
     private int starts;
 
     public OneEtcd(Path home, String... flags) throws IOException {
-        this(home, Optional.empty(), flags);
+        this(EtcdBinary.path(), home, Optional.empty(), flags);
     }
 
     public static OneEtcd restoredFrom(Path snapshot, Path home) throws IOException {
-        return new OneEtcd(home, Optional.of(snapshot));
+        return new OneEtcd(EtcdBinary.path(), home, Optional.of(snapshot));
     }
 
-    private OneEtcd(Path home, Optional<Path> snapshot, String... flags) throws IOException {
+    public static OneEtcd ofRelease(Path binary, Path home) throws IOException {
+        return new OneEtcd(binary, home, Optional.empty());
+    }
+
+    /// Restores a snapshot with this one's release.
+    public OneEtcd startCopy(Path from, Path folder) throws IOException {
+        return new OneEtcd(binary, folder, Optional.of(from));
+    }
+
+    private OneEtcd(Path binary, Path home, Optional<Path> snapshot, String... flags) throws IOException {
+        this.binary = binary;
         this.snapshot = snapshot;
         this.home = Files.createDirectories(home);
         this.flags = List.of(flags);
@@ -53,7 +64,7 @@ public final class OneEtcd implements AutoCloseable {
         var peer = "http://127.0.0.1:" + peerPort;
         var data = "--data-dir=" + home.resolve("data-" + starts++);
         if (snapshot.isPresent()) {
-            var etcdutl = EtcdBinary.path().resolveSibling("etcdutl");
+            var etcdutl = binary.resolveSibling("etcdutl");
             var restorer = Files.exists(etcdutl) ? etcdutl : EtcdBinary.etcdctl();
             var restoring = new ProcessBuilder(
                             restorer.toString(),
@@ -70,7 +81,7 @@ public final class OneEtcd implements AutoCloseable {
                     .isZero();
         }
         var command = new ArrayList<>(List.of(
-                EtcdBinary.path().toString(),
+                binary.toString(),
                 data,
                 "--listen-client-urls=" + url(),
                 "--advertise-client-urls=" + url(),

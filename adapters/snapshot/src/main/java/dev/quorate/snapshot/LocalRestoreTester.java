@@ -165,7 +165,7 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
         return line.substring(Math.max(0, line.indexOf("\"msg\":"))).replace('`', '\'');
     }
 
-    private static final class CancelableBytes implements ByteSource {
+    static final class CancelableBytes implements ByteSource {
         private final ByteSource file;
         private final Cancellation cancellation;
         private long reads;

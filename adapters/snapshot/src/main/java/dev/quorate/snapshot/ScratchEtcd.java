@@ -8,7 +8,6 @@ import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +24,6 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
 
     private static final String PEER_URL = "unix://peer:0";
     private static final long SPARE_QUOTA = 1L << 30;
-
-    /// etcd pauses after each batch for its clients, and this one has none.
-    private static final int COMPACTION_BATCH = 100_000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -56,10 +52,6 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     }
 
     ScratchFolder.ChildProcess start(long bytes) throws IOException {
-        // An etcd that was killed has left its sockets.
-        for (var url : List.of(CLIENT_URL, PEER_URL)) {
-            Files.deleteIfExists(scratch.folder().resolve(url.substring("unix://".length())));
-        }
         return scratch.start(
                 toolset.etcd(),
                 addIdentityFlags(
@@ -67,8 +59,6 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
                         "--advertise-client-urls=" + CLIENT_URL,
                         "--listen-peer-urls=" + PEER_URL,
                         "--quota-backend-bytes=" + (bytes + SPARE_QUOTA),
-                        "--" + (toolset.version().isAtLeast(3, 6, 0) ? "" : "experimental-") + "compaction-batch-limit="
-                                + COMPACTION_BATCH,
                         "--logger=zap",
                         "--log-level=error"));
     }
@@ -94,16 +84,6 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
             }
         }
         return OptionalLong.empty();
-    }
-
-    /// Removes the history before this revision, and gives its space back.
-    void compactAndDefragment(long revision) throws IOException, InterruptedException {
-        for (var words : List.of(List.of("compact", "--physical", Long.toString(revision)), List.of("defrag"))) {
-            var call = startEtcdctl("6h", words);
-            if (!call.awaitSuccess(cancellation)) {
-                throw new IOException(LocalRestoreTester.describeFailure(call));
-            }
-        }
     }
 
     OptionalLong countKeys() throws IOException, InterruptedException {

@@ -104,14 +104,6 @@ final class ScratchFolder implements Closeable {
             }
         }
 
-        /// Kills it, and waits until it has let go of its files.
-        void kill() throws IOException, InterruptedException {
-            process.getOutputStream().close();
-            if (!process.waitFor(EXIT_TIMEOUT)) {
-                throw new IOException(name + " does not end");
-            }
-        }
-
         /// Whether it has ended after a short wait.
         boolean hasEnded() throws InterruptedException {
             return process.waitFor(POLL_INTERVAL);

@@ -21,8 +21,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,6 @@ final class LocalChangeReplayerTest {
 
     /// Writes each key twice, from revision 3 on. The keys with a lease are 1 and 2, and only the first TTL is known.
     private static final class Supply implements ChangeReplayer.ChangeSupply {
-        private long count;
         private long skipped = -1;
         private long end = 2 * KEYS;
 
@@ -51,11 +50,20 @@ final class LocalChangeReplayerTest {
         }
 
         @Override
-        public Optional<KeyChange> next() {
-            count += count == skipped ? 1 : 0;
-            if (count == end) {
-                return Optional.empty();
+        public long last() {
+            return end + 2;
+        }
+
+        @Override
+        public void forEach(ChangeReplayer.ChangeVisitor visitor) throws IOException {
+            for (var count = 0L; count < end; count++) {
+                if (count != skipped) {
+                    visitor.visit(toChange(count));
+                }
             }
+        }
+
+        private static KeyChange toChange(long count) {
             var key = count % KEYS;
             var stored = new ByteArrayOutputStream();
             ProtobufFields.writeBytes(stored, 1, ("/key/" + key).getBytes(StandardCharsets.UTF_8));
@@ -69,7 +77,7 @@ final class LocalChangeReplayerTest {
             if (key == 1 || key == 2) {
                 ProtobufFields.writeNumber(stored, 6, key);
             }
-            return Optional.of(new KeyChange(3 + count++, false, true, ByteBuffer.wrap(stored.toByteArray())));
+            return new KeyChange(3 + count, false, true, ByteBuffer.wrap(stored.toByteArray()));
         }
 
         @Override
@@ -88,13 +96,13 @@ final class LocalChangeReplayerTest {
 
     private int replay(Snapshot base, Supply changes, Path to) throws IOException {
         var machine = new LocalRestoreTester(
-                home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON));
-        return new LocalChangeReplayer(machine, 9_000_000)
+                home.resolve("drills"), new EtcdPrograms(List.of()), new SettableClock(Fixtures.NOON));
+        return new LocalChangeReplayer(machine)
                 .replay(base, changes, (_, _, content) -> Files.copy(content, to), Cancellation.NEVER);
     }
 
     @Test
-    void a_log_of_several_rounds_gives_a_sound_database_without_its_history() throws IOException, InterruptedException {
+    void a_long_log_gives_a_sound_database_without_its_history() throws IOException, InterruptedException {
         var replayed = home.resolve("replayed.db");
 
         assertThat(replay(saveBase(), new Supply(), replayed))
@@ -119,6 +127,32 @@ final class LocalChangeReplayerTest {
             assertThat(etcd.ctl("lease", "timetolive", "2")).contains("TTL(60s)");
         }
         assertThat(home.resolve("drills")).isEmptyDirectory();
+    }
+
+    @Test
+    void the_size_of_the_result_does_not_depend_on_the_length_of_the_log() throws IOException {
+        var base = saveBase();
+        var changes = new Supply();
+        changes.end = KEYS;
+        var _ = replay(base, changes, home.resolve("once.db"));
+        changes.end = 20 * KEYS;
+
+        var _ = replay(base, changes, home.resolve("often.db"));
+
+        assertThat(Files.size(home.resolve("often.db"))).isLessThan(Files.size(home.resolve("once.db")) * 11 / 10);
+    }
+
+    @Test
+    void an_empty_log_gives_the_data_of_the_snapshot() throws IOException {
+        var changes = new Supply();
+        changes.end = 0;
+
+        var _ = replay(saveBase(), changes, home.resolve("replayed.db"));
+
+        try (var etcd = OneEtcd.restoredFrom(home.resolve("replayed.db"), home.resolve("restored"))) {
+            assertThat(etcd.ctl("get", "", "--from-key", "-w", "fields"))
+                    .contains("\"Count\" : 1\n", "\"Revision\" : 2\n", "\"first\"");
+        }
     }
 
     /// A restored cluster has 3.0 for its first seconds. The others stand for an upgrade here, and one on the hosts.

@@ -68,17 +68,6 @@ public final class BoltBucket {
         return found;
     }
 
-    /// Returns the pages from the root to the last leaf.
-    List<BoltPage> readRightEdge() throws IOException {
-        var pages = new ArrayList<BoltPage>();
-        var leaf = descendToLeaf(branch -> {
-            pages.add(branch);
-            return branch.count() - 1;
-        });
-        pages.add(leaf);
-        return pages;
-    }
-
     /// Returns all entries of a small bucket, sorted by key.
     List<BucketEntry> readEntries() throws IOException {
         var found = new ArrayList<BucketEntry>();
@@ -105,23 +94,30 @@ public final class BoltBucket {
 
     /// Visits every entry, the last key first, and holds only the pages on the way to it.
     void walkBackward(Visitor visitor) throws IOException {
-        var _ = walkBackward(root, 0, file.pageCount(), Optional.of(visitor));
+        var _ = walk(root, 0, file.pageCount(), false, Optional.of(visitor));
+    }
+
+    /// Like `walkBackward`, but in the order of the keys.
+    void walkForward(Visitor visitor) throws IOException {
+        var _ = walk(root, 0, file.pageCount(), true, Optional.of(visitor));
     }
 
     /// Counts the pages that the bucket takes. An inline bucket takes none.
     long countPages() throws IOException {
-        return root.start() % file.pageSize() == 0 ? walkBackward(root, 0, file.pageCount(), Optional.empty()) : 0;
+        return root.start() % file.pageSize() == 0 ? walk(root, 0, file.pageCount(), false, Optional.empty()) : 0;
     }
 
     /// Returns the pages that it has read. A file whose branches share pages runs out of `budget`.
-    private long walkBackward(BoltPage page, int depth, long budget, Optional<Visitor> visitor) throws IOException {
+    private long walk(BoltPage page, int depth, long budget, boolean isForward, Optional<Visitor> visitor)
+            throws IOException {
         var pages = page.countPages();
         if (depth > MAX_DEPTH || pages > budget) {
             throw new CorruptFileException("its pages do not form a valid tree");
         }
-        for (var number = page.count() - 1; number >= 0; number--) {
+        for (var step = 0; step < page.count(); step++) {
+            var number = isForward ? step : page.count() - 1 - step;
             if (!page.leaf()) {
-                pages += walkBackward(file.readPage(page.childPageId(number)), depth + 1, budget - pages, visitor);
+                pages += walk(file.readPage(page.childPageId(number)), depth + 1, budget - pages, isForward, visitor);
             } else if (visitor.isPresent()) {
                 visitor.get().visit(page.readEntry(number));
             }

@@ -26,7 +26,6 @@ public final class BoltFile {
     private final ByteSource bytes;
     private final int pageSize;
     private final long allocatedPages;
-    private final long transaction;
     private final ByteOrder order;
     private final BoltBucket root;
 
@@ -36,7 +35,6 @@ public final class BoltFile {
         this.bytes = bytes;
         this.pageSize = meta.pageSize();
         this.allocatedPages = meta.pages();
-        this.transaction = meta.transaction();
         this.order = meta.order();
         this.root = new BoltBucket(this, readPage(meta.root()));
     }
@@ -77,19 +75,16 @@ public final class BoltFile {
         return root.readEntries();
     }
 
-    /// Returns the meta page of the next transaction, with these buckets and this number of pages.
-    byte[] toNextMetaPage(long rootPage, long pages) {
+    /// Returns a meta page for a new file of this format, with these buckets and this number of pages. The page of a
+    /// transaction is its number modulo 2.
+    byte[] toMetaPage(long id, long rootPage, long pages) {
         var page = ByteBuffer.allocate(pageSize).order(order);
-        page.putLong(nextMetaPageId()).putShort(META_FLAG);
+        page.putLong(id).putShort(META_FLAG);
         var meta = page.slice(BoltPage.HEADER_BYTES, META_BYTES).order(order);
         meta.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0);
-        meta.putLong(rootPage).putLong(0).putLong(NO_FREE_LIST).putLong(pages).putLong(transaction + 1);
+        meta.putLong(rootPage).putLong(0).putLong(NO_FREE_LIST).putLong(pages).putLong(id);
         meta.putLong(checksum(meta));
         return page.array();
-    }
-
-    long nextMetaPageId() {
-        return (transaction + 1) % 2;
     }
 
     ByteOrder order() {

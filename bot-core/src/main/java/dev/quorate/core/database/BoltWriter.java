@@ -9,16 +9,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Rewrites buckets of a bolt file that no program has open. As bolt does, it only adds pages, and then points to
-/// them from a meta page. It stores no list of free pages, so that bolt finds them itself, as it does for etcd.
+/// Writes a new bolt file with the buckets of another one, some of them replaced. It has no free pages, and stores no
+/// list of them, so that bolt looks for them itself, as it does for etcd.
 final class BoltWriter {
     private static final int BUCKET_ELEMENT_FLAG = 1;
-    private static final int MAX_BUCKET_VALUE_BYTES = 64 << 10;
+    private static final int META_PAGES = 2;
 
     private final RandomAccessFile file;
     private final BoltFile before;
     private final Map<ByteBuffer, Long> newRoots = new HashMap<>();
-    private long nextPage;
+    private long nextPage = META_PAGES;
 
     /// `child` is a page for an element of a branch, and 0 in a leaf.
     private record Element(ByteBuffer key, ByteBuffer value, long child) {
@@ -30,35 +30,11 @@ final class BoltWriter {
     BoltWriter(RandomAccessFile file, BoltFile before) {
         this.file = file;
         this.before = before;
-        nextPage = before.allocatedBytes() / before.pageSize();
     }
 
     /// Begins a tree that has no entries.
     TreeWriter beginTree() {
         return new TreeWriter(0);
-    }
-
-    /// Begins a tree that has all entries of this bucket. Only the pages at its right edge are written again.
-    TreeWriter extendTree(BoltBucket bucket) throws IOException {
-        var tree = new TreeWriter(0);
-        var edge = bucket.readRightEdge().reversed();
-        for (var level = 0; level < edge.size(); level++) {
-            var page = edge.get(level);
-            var elements = tree.level(level);
-            for (var number = 0; number < page.count() - (page.leaf() ? 0 : 1); number++) {
-                elements.add(
-                        page.leaf()
-                                ? new Element(
-                                        ByteBuffer.wrap(page.readKey(number)),
-                                        page.readEntry(number).readWholeValue(),
-                                        0)
-                                : new Element(
-                                        ByteBuffer.wrap(page.readKey(number)),
-                                        ByteBuffer.allocate(0),
-                                        page.childPageId(number)));
-            }
-        }
-        return tree;
     }
 
     /// Gives an existing bucket this tree, from the commit on.
@@ -70,22 +46,23 @@ final class BoltWriter {
         var buckets = new TreeWriter(BUCKET_ELEMENT_FLAG);
         for (var entry : before.readBucketEntries()) {
             var root = newRoots.remove(entry.key());
+            if (root == null) {
+                var copy = beginTree();
+                BoltBucket.fromEntry(before, entry).walkForward(one -> copy.add(one.key(), one.readWholeValue()));
+                root = copy.finish();
+            }
             buckets.add(
                     entry.key(),
-                    root == null
-                            ? entry.readValue(MAX_BUCKET_VALUE_BYTES)
-                            : ByteBuffer.allocate(2 * Long.BYTES)
-                                    .order(before.order())
-                                    .putLong(0, root));
+                    ByteBuffer.allocate(2 * Long.BYTES).order(before.order()).putLong(0, root));
         }
         if (!newRoots.isEmpty()) {
             throw new CorruptFileException("it lacks one of etcd's buckets");
         }
         var root = buckets.finish();
-        var meta = before.toNextMetaPage(root, nextPage);
-        file.setLength(nextPage * before.pageSize());
-        file.seek(before.nextMetaPageId() * before.pageSize());
-        file.write(meta);
+        file.seek(0);
+        for (var id = 0; id < META_PAGES; id++) {
+            file.write(before.toMetaPage(id, root, nextPage));
+        }
     }
 
     /// Takes entries in the order of their keys, and holds one unfinished page for each level of the tree.

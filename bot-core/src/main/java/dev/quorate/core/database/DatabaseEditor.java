@@ -7,8 +7,6 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,78 +14,85 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
-/// Edits a scratch copy of etcd's database while no etcd has it open. Nothing takes effect before `commit`.
+/// Writes a new database from a snapshot and the changes after it, without any program of etcd.
 ///
 /// A watch delivers exactly the records that etcd stores for each revision. So appending them gives the database that
 /// the member had, without a request for each, and with the original versions and leases.
+///
+/// The records are read twice: once to find each key's last one, and once to write those that a compaction leaves. So
+/// the history never takes room on the disk, and the result is as small as after a defragmentation.
 public final class DatabaseEditor implements Closeable {
     private static final int REVISION_BYTES = 2 * Long.BYTES + 1;
-    private static final String STORAGE_VERSION = "storageVersion";
+    private static final List<String> COMPACTION_MARKS = List.of("finishedCompactRev", "scheduledCompactRev");
 
-    private final FileByteSource bytes;
+    private final BoltFile base;
+    private final Path folder;
     private final RandomAccessFile file;
-    private final BoltFile bolt;
     private final BoltWriter writer;
-    private final BoltWriter.TreeWriter changes;
     private long revision;
     private long subRevision;
+
+    /// Whole revisions, from the one after the snapshot's. Each call visits the same changes.
+    public interface Changes {
+        void forEach(ChangeVisitor visitor) throws IOException;
+    }
+
+    public interface ChangeVisitor {
+        void visit(long revision, boolean isDeletion, ByteBuffer stored) throws IOException;
+    }
+
+    /// Of each key's records up to `revision`, only the last one stays, unless it is a deletion.
+    ///
+    /// - `keepsLastDeletions`: those at `revision` itself stay too, for a watch that begins there. Old releases of
+    ///   etcd drop them, and may hash them if they are there
+    public record Compaction(long revision, boolean keepsLastDeletions) {}
+
+    /// `number` counts the records from 1, and `id` is the key in the bucket.
+    private interface RecordVisitor {
+        void visit(long number, ByteBuffer id, ByteBuffer stored) throws IOException;
+    }
 
     /// Where a database ends. `last` is the last record that a compaction has left, if there is one.
     public record Ending(long revision, long compactRevision, Optional<StoredRecord> last) {}
 
     public record StoredRecord(long revision, ByteBuffer stored) {}
 
-    public DatabaseEditor(Path database) throws IOException {
-        revision = readEnding(database).revision();
-        bytes = new FileByteSource(database);
-        file = new RandomAccessFile(database.toFile(), "rw");
-        try {
-            bolt = BoltFile.open(bytes);
-            writer = new BoltWriter(file, bolt);
-            changes = writer.extendTree(requireBucket(bolt, "key"));
-        } catch (IOException e) {
-            close();
-            throw e;
-        }
+    /// `target` is a new file. Its folder also takes an index of the keys meanwhile.
+    public DatabaseEditor(ByteSource snapshot, Path target) throws IOException {
+        base = BoltFile.open(snapshot);
+        folder = target.resolveSibling("");
+        file = new RandomAccessFile(target.toFile(), "rw");
+        writer = new BoltWriter(file, base);
     }
 
     public static Ending readEnding(Path database) throws IOException {
         try (var bytes = new FileByteSource(database)) {
-            var bolt = BoltFile.open(bytes);
-            var compacted = EtcdDatabase.readCompactRevision(requireBucket(bolt, "meta"));
-            var entry = requireBucket(bolt, "key").findLast();
-            if (entry.isEmpty()) {
-                return new Ending(Math.max(1, compacted), compacted, Optional.empty());
-            }
-            var last = new StoredRecord(
-                    EtcdDatabase.readLong(entry.get().key()), entry.get().readWholeValue());
-            return new Ending(Math.max(last.revision(), compacted), compacted, Optional.of(last));
+            return readEnding(BoltFile.open(bytes));
         }
     }
 
-    /// Returns the leases that the stored records name.
-    public static Set<Long> findUsedLeases(Path database) throws IOException {
-        try (var bytes = new FileByteSource(database)) {
-            var leases = new HashSet<Long>();
-            requireBucket(BoltFile.open(bytes), "key")
-                    .walkBackward(entry ->
-                            leases.add(KeyValueFields.of(entry.readWholeValue()).lease()));
-            leases.remove(0L);
-            return leases;
+    private static Ending readEnding(BoltFile bolt) throws IOException {
+        var compacted = EtcdDatabase.readCompactRevision(requireBucket(bolt, "meta"));
+        var entry = requireBucket(bolt, "key").findLast();
+        if (entry.isEmpty()) {
+            return new Ending(Math.max(1, compacted), compacted, Optional.empty());
         }
+        var last = new StoredRecord(
+                EtcdDatabase.readLong(entry.get().key()), entry.get().readWholeValue());
+        return new Ending(Math.max(last.revision(), compacted), compacted, Optional.of(last));
     }
 
-    /// Returns the seconds that each lease was granted for. The bucket holds `Lease{ID=1, TTL=2}`.
-    public static Map<Long, Long> readLeaseTtls(Path database) throws IOException {
-        try (var bytes = new FileByteSource(database)) {
-            var ttls = new HashMap<Long, Long>();
-            requireBucket(BoltFile.open(bytes), "lease").walkBackward(entry -> {
-                var lease = ProtobufFields.of(entry.readWholeValue());
-                ttls.put(lease.number(1), lease.number(2));
-            });
-            return ttls;
-        }
+    /// Returns the seconds that each of the snapshot's leases was granted for. The bucket holds `Lease{ID=1, TTL=2}`.
+    public Map<Long, Long> readLeaseTtls() throws IOException {
+        var ttls = new HashMap<Long, Long>();
+        requireBucket(base, "lease").walkBackward(entry -> {
+            var lease = ProtobufFields.of(entry.readWholeValue());
+            ttls.put(lease.number(1), lease.number(2));
+        });
+        return ttls;
     }
 
     static BoltBucket requireBucket(BoltFile bolt, String name) throws IOException {
@@ -95,20 +100,68 @@ public final class DatabaseEditor implements Closeable {
                 .orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `" + name + "`"));
     }
 
+    /// Returns the leases that the written records name. A later compaction of the snapshot's own still holds.
+    public Set<Long> writeKeys(Changes changes, Compaction compaction) throws IOException {
+        var upTo = Math.max(compaction.revision(), readEnding(base).compactRevision());
+        var keys = writer.beginTree();
+        var leases = new HashSet<Long>();
+        try (var last = new LastChangeIndex(folder)) {
+            visitRecords(changes, (number, id, stored) -> {
+                if (id.getLong(0) <= upTo) {
+                    last.put(KeyValueFields.of(stored).key(), number);
+                }
+            });
+            visitRecords(changes, (number, id, stored) -> {
+                var fields = KeyValueFields.of(stored);
+                var mayStay =
+                        id.remaining() == REVISION_BYTES || (id.getLong(0) == upTo && compaction.keepsLastDeletions());
+                if (id.getLong(0) > upTo || (mayStay && last.get(fields.key()) == number)) {
+                    keys.add(id, stored);
+                    leases.add(fields.lease());
+                }
+            });
+        }
+        writer.replaceBucket("key", keys);
+        if (upTo > 0) {
+            markCompaction(upTo);
+        }
+        leases.remove(0L);
+        return leases;
+    }
+
     /// Refuses a change that does not follow the last one.
-    public void append(long changed, boolean isDeletion, ByteBuffer stored) throws IOException {
-        if (changed == revision + 1) {
-            revision = changed;
-            subRevision = 0;
-        } else if (changed != revision || subRevision == 0) {
-            throw new IOException("revision " + changed + " does not follow revision " + revision);
+    private void visitRecords(Changes changes, RecordVisitor visitor) throws IOException {
+        var count = new AtomicLong();
+        requireBucket(base, "key")
+                .walkForward(entry -> visitor.visit(count.incrementAndGet(), entry.key(), entry.readWholeValue()));
+        revision = readEnding(base).revision();
+        subRevision = 0;
+        changes.forEach((changed, isDeletion, stored) -> {
+            if (changed == revision + 1) {
+                revision = changed;
+                subRevision = 0;
+            } else if (changed != revision || subRevision == 0) {
+                throw new IOException("revision " + changed + " does not follow revision " + revision);
+            }
+            visitor.visit(count.incrementAndGet(), toId(revision, subRevision++, isDeletion), stored);
+        });
+    }
+
+    private static ByteBuffer toId(long main, long sub, boolean isDeletion) {
+        var id = ByteBuffer.allocate(REVISION_BYTES + 1);
+        id.putLong(main).put((byte) '_').putLong(sub);
+        return (isDeletion ? id.put((byte) 't') : id).flip();
+    }
+
+    private void markCompaction(long upTo) throws IOException {
+        var entries = new TreeMap<ByteBuffer, ByteBuffer>();
+        requireBucket(base, "meta").walkForward(entry -> entries.put(entry.key(), entry.readWholeValue()));
+        COMPACTION_MARKS.forEach(mark -> entries.put(StandardCharsets.US_ASCII.encode(mark), toId(upTo, 0, false)));
+        var meta = writer.beginTree();
+        for (var entry : entries.entrySet()) {
+            meta.add(entry.getKey(), entry.getValue());
         }
-        var key = ByteBuffer.allocate(REVISION_BYTES + (isDeletion ? 1 : 0));
-        key.putLong(revision).put((byte) '_').putLong(subRevision++);
-        if (isDeletion) {
-            key.put((byte) 't');
-        }
-        changes.add(key.flip(), stored);
+        writer.replaceBucket("meta", meta);
     }
 
     public void replaceLeases(Map<Long, Long> ttls) throws IOException {
@@ -122,48 +175,13 @@ public final class DatabaseEditor implements Closeable {
         writer.replaceBucket("lease", leases);
     }
 
-    /// etcd refuses a database that names a later version than its own.
-    public void removeVersions() throws IOException {
-        writeBucket("cluster", List.of());
-        replaceStorageVersion(Optional.empty());
-    }
-
-    /// Takes over from another database whether etcd demands a login, and which version of etcd it is for.
-    public void copyAuthSwitchAndVersions(Path other) throws IOException {
-        try (var otherBytes = new FileByteSource(other)) {
-            var theirs = BoltFile.open(otherBytes);
-            writeBucket("auth", requireBucket(theirs, "auth").readEntries());
-            writeBucket("cluster", requireBucket(theirs, "cluster").readEntries());
-            replaceStorageVersion(theirs.findEntry("meta", STORAGE_VERSION));
-        }
-    }
-
-    private void replaceStorageVersion(Optional<BucketEntry> version) throws IOException {
-        var entries = new ArrayList<>(requireBucket(bolt, "meta").readEntries());
-        entries.removeIf(entry -> entry.key().equals(StandardCharsets.US_ASCII.encode(STORAGE_VERSION)));
-        version.ifPresent(entries::add);
-        entries.sort(Comparator.comparing(BucketEntry::key));
-        writeBucket("meta", entries);
-    }
-
-    private void writeBucket(String name, List<BucketEntry> entries) throws IOException {
-        var tree = writer.beginTree();
-        for (var entry : entries) {
-            tree.add(entry.key(), entry.readWholeValue());
-        }
-        writer.replaceBucket(name, tree);
-    }
-
-    /// Also cuts off the part of the file that bolt has not used yet.
+    /// Copies the snapshot's other buckets, which hold the users, the roles and the version of etcd.
     public void commit() throws IOException {
-        writer.replaceBucket("key", changes);
         writer.commit();
     }
 
     @Override
     public void close() throws IOException {
-        try (file) {
-            bytes.close();
-        }
+        file.close();
     }
 }

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// Adds logged changes to a copy of a snapshot, on the bot's own machine. It is given no way to the cluster, and
@@ -13,18 +12,16 @@ import java.util.Set;
 public interface ChangeReplayer {
 
     /// Makes a snapshot of the last change's revision, without the history before it. Returns the number of leases
-    /// whose time to live was not known.
+    /// whose time to live was not known. It needs no program of etcd.
     int replay(Snapshot base, ChangeSupply changes, SnapshotReceiver receiver, Cancellation cancel) throws IOException;
 
-    /// Returns the hash at the last change's revision, after a compaction at `compactRevision`.
+    /// Returns the hash at the last change's revision, after a compaction at `compactRevision`. It needs etcd's
+    /// programs, as the restore test does.
     DataHash.Hashed hash(Snapshot base, ChangeSupply changes, long compactRevision, Cancellation cancel)
             throws IOException;
 
     /// A lease that the log does not know gets this many seconds, in which its owner can renew it.
     long DEFAULT_LEASE_SECONDS = 60;
-
-    /// The copy is compacted each time that it has grown by this much.
-    long ROUND_BYTES = 512L << 20;
 
     /// Whole revisions, from the one after the snapshot's.
     interface ChangeSupply {
@@ -32,10 +29,18 @@ public interface ChangeReplayer {
         /// About how many bytes they take.
         long bytes();
 
-        Optional<KeyChange> next() throws IOException;
+        /// The revision of the last change, or the snapshot's if there is none.
+        long last();
+
+        /// Each call reads them from the first.
+        void forEach(ChangeVisitor visitor) throws IOException;
 
         /// Returns the seconds that these leases were granted for, as far as the log has them.
         Map<Long, Long> readLeaseTtls(Set<Long> leases) throws IOException;
+    }
+
+    interface ChangeVisitor {
+        void visit(KeyChange change) throws IOException;
     }
 
     interface SnapshotReceiver {

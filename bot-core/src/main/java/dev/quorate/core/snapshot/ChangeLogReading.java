@@ -9,7 +9,6 @@ import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.IoErrorText;
-import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -178,7 +177,6 @@ final class ChangeLogReading implements AutoCloseable {
     /// Returns the changes after the revision `base`, up to the revision `last`.
     ChangeReplayer.ChangeSupply supply(ChangeLogCatalog.Stretch stretch, long base, long last) throws IOException {
         var files = stretch.listFiles(base + 1, last);
-        var changes = open(files, base + 1);
         var later = stretch.listFiles(last, Long.MAX_VALUE).stream().limit(1L + FILES_AFTER_END);
         var leases = open(
                 Stream.concat(stretch.listFiles(base, last).stream(), later)
@@ -190,21 +188,27 @@ final class ChangeLogReading implements AutoCloseable {
                 .filter(Objects::nonNull)
                 .mapToLong(path -> path.toFile().length())
                 .sum();
-        return new Supply(changes, leases, last, bytes);
+        return new Supply(this, files, base + 1, leases, last, bytes);
     }
 
-    private record Supply(ChangeLogReader changes, ChangeLogReader leases, long last, long bytes)
+    private record Supply(
+            ChangeLogReading reading,
+            List<ChangeLogFile> files,
+            long first,
+            ChangeLogReader leases,
+            long last,
+            long bytes)
             implements ChangeReplayer.ChangeSupply {
 
         @Override
-        public Optional<KeyChange> next() throws IOException {
-            var next = changes.nextRevision() > last
-                    ? Optional.<KeyChange>empty()
-                    : changes.nextChange().map(ChangeRecord.Received::change);
-            if (next.isEmpty() && changes.nextRevision() <= last) {
-                throw new IOException("the change log ends before revision " + changes.nextRevision());
+        public void forEach(ChangeReplayer.ChangeVisitor visitor) throws IOException {
+            var changes = reading.open(files, first);
+            while (changes.nextRevision() <= last) {
+                visitor.visit(changes.nextChange()
+                        .orElseThrow(
+                                () -> new IOException("the change log ends before revision " + changes.nextRevision()))
+                        .change());
             }
-            return next;
         }
 
         @Override

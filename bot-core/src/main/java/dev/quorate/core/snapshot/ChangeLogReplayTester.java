@@ -10,7 +10,6 @@ import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;
-import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,15 +20,6 @@ import org.slf4j.LoggerFactory;
 /// Replays the log from one snapshot up to the next, and compares the hash with the one that a member gave then.
 record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogReplayTester.class);
-
-    /// A replay needs a copy, a second one to defragment or to keep it, and room for the changes.
-    static Cancellation requireSpace(
-            SnapshotPorts ports, Snapshot base, ChangeReplayer.ChangeSupply changes, Cancellation cancel)
-            throws IOException {
-        ports.requireSpace(2 * (base.bytes() + Math.min(ChangeReplayer.ROUND_BYTES, changes.bytes()))
-                + SnapshotVerifier.WAL_BYTES);
-        return ports.cancelIfDiskLow(0, cancel);
-    }
 
     /// Tests the newest scheduled snapshot once. The attempt is noted first, because the kernel may kill the bot.
     void testNewest(Cancellation cancel) throws IOException {
@@ -110,7 +100,9 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
         }
         if (reading.continues(stretch.orElseThrow(), ending)) {
             var changes = reading.supply(stretch.get(), ending.revision(), theirs.revision());
-            var guarded = requireSpace(index.ports(), base.get(), changes, cancel);
+            // The replayed file is about as large as the next snapshot, and etcd restores a copy of it.
+            index.ports().requireSpace(2 * next.bytes() + SnapshotVerifier.WAL_BYTES);
+            var guarded = index.ports().cancelIfDiskLow(0, cancel);
             var ours = log.ports().replayer().hash(base.get(), changes, theirs.compactRevision(), guarded);
             if (ours.equals(theirs)) {
                 LOG.info("a replay from {} has the same hash as {}", base.get().fileName(), next.fileName());

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /// Reads past keys from a snapshot and the changes after it. That is a replay of the selected keys only, which needs
-/// neither etcd nor a copy of the database.
+/// no copy of the database.
 record LoggedKeySource(
         ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, Path base, long baseRevision, long revision)
         implements PastKeys.Source {
@@ -24,16 +24,14 @@ record LoggedKeySource(
         var lastChanges = findLastChanges(selection);
 
         var changes = reading.supply(stretch, baseRevision, lastChanges.isEmpty() ? baseRevision : revision);
-        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
-            var stored = KeyValueFields.of(next.get().stored());
-            if (!next.get().isDeletion()
+        changes.forEach(change -> {
+            var stored = KeyValueFields.of(change.stored());
+            if (!change.isDeletion()
                     && selection.matches(stored.name())
-                    && Objects.equals(
-                            lastChanges.get(KeyNameSet.hash(stored.name())),
-                            next.get().revision())) {
+                    && Objects.equals(lastChanges.get(KeyNameSet.hash(stored.name())), change.revision())) {
                 collector.offerWithValue(stored);
             }
-        }
+        });
         StoredKeys.scan(
                 base,
                 baseRevision,
@@ -44,12 +42,12 @@ record LoggedKeySource(
     @Override
     public void scanLaterDeletions(KeySelection selection, Consumer<String> deleted) throws IOException {
         var changes = reading.supply(stretch, revision, stretch.end().revision());
-        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
-            var key = KeyValueFields.of(next.get().stored()).name();
-            if (next.get().isDeletion() && selection.matches(key)) {
+        changes.forEach(change -> {
+            var key = KeyValueFields.of(change.stored()).name();
+            if (change.isDeletion() && selection.matches(key)) {
                 deleted.accept(key);
             }
-        }
+        });
     }
 
     /// Returns the revision of each selected key's last change, by the hash of its name. A first pass for that spares
@@ -58,15 +56,15 @@ record LoggedKeySource(
         var revisions = new HashMap<Long, Long>();
         var changes = reading.supply(stretch, baseRevision, revision);
 
-        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
-            var key = KeyValueFields.of(next.get().stored()).name();
+        changes.forEach(change -> {
+            var key = KeyValueFields.of(change.stored()).name();
             if (selection.matches(key)) {
-                revisions.put(KeyNameSet.hash(key), next.get().revision());
+                revisions.put(KeyNameSet.hash(key), change.revision());
             }
             if (revisions.size() > KeyNameSet.MAX_KEYS) {
                 throw new KeyNameSet.TooManyKeys();
             }
-        }
+        });
         return revisions;
     }
 }

@@ -56,7 +56,7 @@ final class PointInTimeRestorer {
     private final Supplier<Set<String>> snapshotsInUse;
     private final Cancellation cancel;
 
-    /// One replay at a time, since each needs the disk space and the memory of an etcd.
+    /// One replay at a time, since each needs the disk space of two snapshots.
     private final ReentrantLock replaying = new ReentrantLock();
 
     private volatile Optional<Made> lastMade = Optional.empty();
@@ -402,7 +402,8 @@ final class PointInTimeRestorer {
                 var origin = Provenance.by(Provenance.Maker.REPLAY)
                         .from(target.stretch().timeline().cluster())
                         .with(new Provenance.History(false, Optional.empty(), Optional.of(base.at())));
-                var guarded = ChangeLogReplayTester.requireSpace(ports, base, changes, cancel);
+                // The size of the result is not known yet, so only a disk that really runs short ends the replay.
+                var guarded = ports.cancelIfDiskLow(0, cancel);
                 var unknown = log.ports()
                         .replayer()
                         .replay(

@@ -12,7 +12,6 @@ import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
 import dev.quorate.snapshot.S3FileStorage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
         var changeLog = settings.schedule().changeLog();
         changeLog.ifPresent(log -> lines.add(CheckLine.ok(withPrefix(
                 "a change log keeps the changes between them, in at most " + Amounts.bytes(log.maxBytes())))));
-        checkRestoreTools(changeLog.isPresent()).ifPresent(lines::add);
+        checkRestoreTools().ifPresent(lines::add);
         try {
             var storage = wiring.createOffSiteStorage();
             if (storage.isPresent()) {
@@ -50,16 +49,12 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 + Amounts.inWords(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
     }
 
-    /// If no member answers, the version is unknown. Then only a replay's lack of any etcd is reported.
-    private Optional<CheckLine> checkRestoreTools(boolean hasChangeLog) throws InterruptedException {
+    /// If no member answers, the version is unknown. No restore needs these programs, so their lack is only a warning.
+    private Optional<CheckLine> checkRestoreTools() throws InterruptedException {
         var version =
                 seen.answered().stream().map(view -> view.status().version()).findFirst();
         if (version.isEmpty()) {
-            return hasChangeLog
-                            && wiring.etcdPrograms().folders().stream()
-                                    .noneMatch(folder -> Files.isExecutable(folder.resolve("etcd")))
-                    ? Optional.of(warnOfReplay("I find no etcd on this machine"))
-                    : Optional.empty();
+            return Optional.empty();
         }
         if (!version.get().has(Capability.SNAPSHOTS)) {
             return Optional.of(CheckLine.fail(
@@ -69,19 +64,12 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 .findToolset(version.get())
                 .map(toolset -> CheckLine.ok(
                         withPrefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
-                .orElseGet(() -> hasChangeLog
-                        ? warnOfReplay(EtcdPrograms.describeMissing(version.get()))
-                        : CheckLine.warn(
-                                withPrefix(EtcdPrograms.describeMissing(version.get())
-                                        + ", so I only verify the snapshot files, and do not restore them"),
-                                "unpack that release of etcd into a folder, and name it in `drill-with`")));
-    }
-
-    /// Only a warning, because `revert keys` and `restore keys` read the log without etcd's programs.
-    private CheckLine warnOfReplay(String why) {
-        return CheckLine.warn(
-                withPrefix(why + ", so I can restore keys from the change log, but not the whole cluster"),
-                "unpack the release of etcd that the cluster runs into a folder, and name it in `drill-with`");
+                .orElseGet(() -> CheckLine.warn(
+                        withPrefix(EtcdPrograms.describeMissing(version.get())
+                                + ", so I only verify the snapshot files. A restore works"
+                                + " without these programs"),
+                        "for the stronger test, unpack that release of etcd into a folder, and name it"
+                                + " in `drill-with`")));
     }
 
     private CheckLine checkOffSite(EncryptedStorage storage) {

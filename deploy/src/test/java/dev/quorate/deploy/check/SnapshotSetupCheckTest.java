@@ -26,23 +26,21 @@ final class SnapshotSetupCheckTest {
     }
 
     @Test
-    void a_change_log_without_etcd_for_the_replay_is_a_warning() throws InterruptedException {
+    void without_etcd_only_the_restore_test_is_missing() throws InterruptedException {
         var lines = checkWithoutEtcd(true, Scene.of(3).state());
 
         assertThat(lines.get(1).what()).endsWith("in at most 2.0 GiB");
         assertThat(lines.getLast().format())
                 .startsWith("warn")
-                .contains("3.4", "not the whole cluster", "`drill-with`");
+                .contains("3.4", "A restore works without these programs", "`drill-with`");
         assertThat(lines).noneMatch(CheckLine::isFailure);
     }
 
     @Test
-    void some_etcd_is_needed_also_while_no_member_tells_its_version() throws InterruptedException {
+    void no_programs_are_asked_for_while_no_member_tells_its_version() throws InterruptedException {
         var down = Scene.of(1).silent(1).state();
 
-        assertThat(checkWithoutEtcd(true, down).getLast().format())
-                .startsWith("warn")
-                .contains("I find no etcd");
+        assertThat(checkWithoutEtcd(true, down)).hasSize(2);
         assertThat(checkWithoutEtcd(false, down)).hasSize(1);
     }
 }

@@ -12,7 +12,6 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Cancellation;
-import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.RetentionPolicy;
@@ -62,7 +61,6 @@ final class LoggingBot implements AutoCloseable {
     int keep = 100;
     Duration every = Duration.ofHours(6);
     ChangeLogSettings settings = ChangeLogSettings.DEFAULT;
-    long roundBytes = ChangeReplayer.ROUND_BYTES;
     List<Path> programs = OneEtcd.programs();
     Optional<EtcdAccess.Login> login = Optional.empty();
 
@@ -97,7 +95,7 @@ final class LoggingBot implements AutoCloseable {
                 Optional.of(new SnapshotPorts.ChangeLogPorts(
                         log(),
                         new ChangeLogFolder(store.resolve(".fetched-changes")),
-                        new LocalChangeReplayer(tester, roundBytes),
+                        new LocalChangeReplayer(tester),
                         Optional.of(copiedChanges()))));
         var context =
                 new SnapshotScheduler.Context(List::of, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text));

@@ -380,8 +380,20 @@ final class PointInTimeRestoreTest {
     }
 
     @Test
-    void without_etcd_a_moment_is_refused_and_latest_warns_that_it_is_only_the_snapshot() {
+    void a_moment_is_restored_on_a_machine_without_etcd() throws IOException {
         bot.programs = List.of();
+        startBot();
+        var middle = write("/key/", 3);
+        var end = write("/later/", 3);
+
+        assertRestores(middle, middle);
+        assertRestores("latest", end);
+        assertThat(bot.obtainReady("latest").remarks()).isEmpty();
+    }
+
+    @Test
+    void if_the_replay_fails_a_moment_is_refused_and_latest_warns_that_it_is_only_the_snapshot() throws IOException {
+        Files.writeString(home.resolve("drills"), "in the way of the scratch folders");
         startBot();
         var end = write("/key/", 3);
 
@@ -389,7 +401,7 @@ final class PointInTimeRestoreTest {
 
         assertThat(bot.obtainRefusal(end))
                 .containsSubsequence(
-                        "my machine lacks the programs of etcd",
+                        "I cannot replay the change log",
                         "loses all writes after",
                         "`restore cluster from " + snapshot + "`");
         assertThat(bot.obtain(snapshot)).isInstanceOf(SnapshotProvider.Ready.class);

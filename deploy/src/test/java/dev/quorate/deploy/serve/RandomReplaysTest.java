@@ -55,7 +55,6 @@ final class RandomReplaysTest {
                 var client = new ModelClient(cluster.endpoints().getFirst());
                 var bot = new LoggingBot(home, cluster.endpoints())) {
             client.awaitQuorum();
-            bot.roundBytes = 200_000;
             bot.start();
             var _ = bot.awaitLogged(client.revision());
             var rounds = Sample.size("quorate.rounds", Fault.values().length, 20);

@@ -134,9 +134,11 @@ public final class ModelData {
     ModelData replay(ChangeReplayer.ChangeSupply supply) throws IOException {
         var data = this;
         var pending = new ArrayList<KeyChange>();
-        for (var next = supply.next(); next.isPresent(); next = supply.next()) {
-            pending.add(next.get());
-            if (next.get().endsRevision()) {
+        var changes = new ArrayList<KeyChange>();
+        supply.forEach(changes::add);
+        for (var change : changes) {
+            pending.add(change);
+            if (change.endsRevision()) {
                 data = Optional.ofNullable(data.successors.get(pending))
                         .orElseThrow(() -> new AssertionError("a replay onto " + this + " mixes two histories"));
                 pending.clear();
