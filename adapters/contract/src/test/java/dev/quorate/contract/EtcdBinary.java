@@ -42,7 +42,9 @@ public final class EtcdBinary {
 
     /// Returns exactly this release, which `deploy/tools/etcd-binary` fetches once.
     public static Path ofRelease(String version) throws IOException {
-        var process = new ProcessBuilder("../../deploy/tools/etcd-binary", "etcd", version)
+        // Tests run in their module's folder, which is `deploy` or one below `adapters`.
+        var tool = Files.exists(Path.of("tools/etcd-binary")) ? "tools/etcd-binary" : "../../deploy/tools/etcd-binary";
+        var process = new ProcessBuilder(tool, "etcd", version)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (var out = process.getInputStream()) {

@@ -65,6 +65,9 @@ public record PlanRequestHandler(
     private void handle(
             IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
+        if (queue.whyBusy().isEmpty()) {
+            planner.makeRoomToStart(planRequest, queue.name());
+        }
         var taken = planRequest.preview() ? Optional.<Refusal>empty() : queue.whyCannotStart();
         if (taken.isPresent()) {
             notifier.refuseInRoom(incoming, taken.get());

@@ -28,6 +28,10 @@ record ObservedRequest(RequestPlanner bot, Requester requester, RequestedSnapsho
                 .decide(plan);
     }
 
+    void makeRoom(long missingBytes) {
+        bot.makeRoom(requester.command(), observed.name(), missingBytes);
+    }
+
     Plan addNames(Plan plan) {
         var cluster = requester.cluster();
         return cluster.inventory()

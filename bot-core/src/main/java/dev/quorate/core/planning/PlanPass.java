@@ -50,8 +50,9 @@ enum PlanPass {
     /// choose those steps. `check` makes the same calls for all of its plans at once.
     PREFLIGHT,
 
-    /// Can refuse, or drop the snapshot with a remark. The bot's disk must have room for the first snapshot. It
-    /// follows the preflight check, so that a fault of the cluster is reported before one of the bot.
+    /// Can refuse, or drop the snapshot with a remark. The bot's disk must have room for the first snapshot, and a
+    /// request deletes old snapshots for it. It follows the preflight check, so that a fault of the cluster is
+    /// reported before one of the bot.
     SNAPSHOT_SPACE,
 
     /// Adds remarks, and shortens titles. Puts in the names of members and pods, once the steps are final.
@@ -115,7 +116,9 @@ enum PlanPass {
             case RESTORE_TEST ->
                 job.request().addRestoreTest(plan, job.withoutDetails().schedule());
             case PREFLIGHT -> job.request().runPreflight(plan);
-            case SNAPSHOT_SPACE -> new SnapshotSpaceGuard(job.access().disk()).requireSpace(plan, job.withoutDetails());
+            case SNAPSHOT_SPACE ->
+                new SnapshotSpaceGuard(job.access().disk(), job.givenRequest())
+                        .requireSpace(plan, job.withoutDetails());
             case NAMES -> job.request().addNames(plan);
             case KEY_COUNTS -> job.request().addKeyCounts(plan, seen);
             case SNAPSHOT_ORIGIN -> job.request().snapshot().supplied().addTo(plan);

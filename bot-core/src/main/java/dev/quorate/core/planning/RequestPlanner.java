@@ -2,6 +2,7 @@ package dev.quorate.core.planning;
 
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Report;
@@ -16,6 +17,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
@@ -55,6 +57,22 @@ public record RequestPlanner(
     /// Somebody who is not in the configuration may only preview, and only a plan that reads no keys.
     public static boolean isOpenToAnybody(ParsedCommand.PlanRequest command) {
         return command.preview() && !KeyRequestReader.isNeededFor(command);
+    }
+
+    /// Gives up old snapshots if the disk is too full for this request's run to start.
+    public void makeRoomToStart(ParsedCommand.PlanRequest command, ClusterName cluster) {
+        try {
+            makeRoom(command, cluster, -disk.space().spareBytes());
+        } catch (AuditRecord.StoreException _) {
+            // The check before the run reports this failure.
+        }
+    }
+
+    /// Whoever restores something may need the very snapshot that would go, so no such request deletes one.
+    void makeRoom(ParsedCommand.PlanRequest command, ClusterName cluster, long missingBytes) {
+        if (!command.preview() && !RequestedSnapshot.isNamedIn(command) && !KeyRequestReader.isNeededFor(command)) {
+            snapshots.get().makeRoom(cluster, missingBytes);
+        }
     }
 
     public Result plan(Requester requester) throws InterruptedException {

@@ -16,6 +16,10 @@ import java.util.Optional;
 record RequestedSnapshot(ParsedCommand.PlanRequest asked, SnapshotProvider.Ready supplied) {
     private static final String SLOT = "SNAPSHOT";
 
+    static boolean isNamedIn(ParsedCommand.PlanRequest request) {
+        return request.slots().containsKey(SLOT);
+    }
+
     /// Fetches or replays the snapshot, which may take long. The preview of an unknown person fetches nothing.
     static SnapshotProvider.Result obtain(SnapshotProvider snapshots, Requester requester) throws InterruptedException {
         return requester.command().slots().get(SLOT) instanceof Ask.ForName(var word)

@@ -13,9 +13,11 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.runner.TransferProgress;
+import java.util.Optional;
 
 /// Checks, before anybody approves a plan, that the bot's own disk has space for the plan's first snapshot.
-record SnapshotSpaceGuard(Disk disk) {
+/// Only a `request` makes room.
+record SnapshotSpaceGuard(Disk disk, Optional<ObservedRequest> request) {
 
     /// Returns the plan, or a refusal if the snapshot would leave the audit record less than half the space that a
     /// run needs to start.
@@ -27,8 +29,9 @@ record SnapshotSpaceGuard(Disk disk) {
 
     private Planned requireBytes(Plan plan, long bytes) {
         try {
+            request.ifPresent(asked -> asked.makeRoom(countMissing(disk.space(), bytes)));
             var space = disk.space();
-            if (space.freeBytes() - bytes >= space.neededBytes() / 2) {
+            if (countMissing(space, bytes) <= 0) {
                 return plan;
             }
             return plan.makesItAnew() || plan.typedRemarks().has(Remark.Kind.SAVES_FIRST)
@@ -38,6 +41,10 @@ record SnapshotSpaceGuard(Disk disk) {
             // The check before the run itself reports this failure.
             return plan;
         }
+    }
+
+    private static long countMissing(Disk.Space space, long bytes) {
+        return bytes + space.neededBytes() / 2 - space.freeBytes();
     }
 
     /// A restore moves the present data aside on every host, so its snapshot is not the only way back. A restart

@@ -23,6 +23,11 @@ public interface Disk {
             return Math.clamp(totalBytes / RESERVE_DIVISOR, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES);
         }
 
+        /// Returns the free space beyond `neededBytes`, which is negative on a low disk.
+        public long spareBytes() {
+            return freeBytes - neededBytes();
+        }
+
         public boolean isLow() {
             return freeBytes < neededBytes();
         }

@@ -31,12 +31,24 @@ record ExpiredSnapshotFinder(SnapshotSchedule schedule, Predicate<Snapshot> isOw
 
     /// Returns the file names of the own snapshots that nothing needs.
     Set<String> findExpired(ClusterState known) {
+        return findUnneeded(known, schedule.keep());
+    }
+
+    /// Like `findExpired`, but also those that only a tier such as `daily` keeps. They may go if the disk is short.
+    Set<String> findDispensable(ClusterState known) {
+        return findUnneeded(known, RetentionPolicy.keepLast(schedule.keep().last()));
+    }
+
+    private Set<String> findUnneeded(ClusterState known, RetentionPolicy keep) {
         var catalog = known.catalog();
         var own = catalog.all().stream().filter(isOwn).toList();
-        var needed = new HashSet<>(select(own, one -> catalog.findFlaw(one).isEmpty()));
+        var needed =
+                new HashSet<>(select(keep, own, one -> catalog.findFlaw(one).isEmpty()));
         for (var older : listBeforeRestores(catalog, known.at())) {
             needed.addAll(select(
-                    older, one -> catalog.findFlaw(one).stream().allMatch(SnapshotCatalog.Flaw.REPLACED::equals)));
+                    schedule.keep(),
+                    older,
+                    one -> catalog.findFlaw(one).stream().allMatch(SnapshotCatalog.Flaw.REPLACED::equals)));
         }
         Survey.chooseRestore(known).ifPresent(choice -> needed.add(choice.best().snapshot()));
         var sound = catalog.undamaged()
@@ -60,10 +72,10 @@ record ExpiredSnapshotFinder(SnapshotSchedule schedule, Predicate<Snapshot> isOw
     }
 
     /// Damaged or empty snapshots, and those of a stranger, push out no others.
-    private Set<Snapshot> select(List<Snapshot> newestFirst, Predicate<Snapshot> isFlawless) {
+    private Set<Snapshot> select(RetentionPolicy keep, List<Snapshot> newestFirst, Predicate<Snapshot> isFlawless) {
         var flawless = newestFirst.stream().filter(isFlawless).toList();
-        var kept = new HashSet<>(schedule.keep().select(newestFirst));
-        kept.addAll(schedule.keep().select(flawless));
+        var kept = new HashSet<>(keep.select(newestFirst));
+        kept.addAll(keep.select(flawless));
         kept.addAll(selectLogStarts(flawless));
         return kept;
     }

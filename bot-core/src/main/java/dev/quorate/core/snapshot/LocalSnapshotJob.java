@@ -1,6 +1,7 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
@@ -11,12 +12,14 @@ import dev.quorate.core.port.IoErrorText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -132,7 +135,7 @@ final class LocalSnapshotJob {
                 ports.folder().deleteLeftovers(ports.scheduledPrefix());
                 isSwept = true;
             }
-            var taken = taker.take(cancel);
+            var taken = taker.take(this::makeRoom, cancel);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             snapshotDueAt = clock.elapsed().plus(schedule.every());
@@ -240,19 +243,51 @@ final class LocalSnapshotJob {
         }
     }
 
-    /// What the off-site storage says can keep a file here, but never make it go.
     private void prune(Cancellation cancel) throws IOException {
-        var onDisk = index.diskCatalog();
-        var snapshotFinder = new ExpiredSnapshotFinder(
-                schedule, one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
-        var expiredHere = snapshotFinder.findExpired(index.filesAlone());
-        var expiredEverywhere = snapshotFinder.findExpired(index.withoutObservation());
-        for (var file : onDisk.all()) {
-            if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
-                cancel.throwIfCanceled();
-                index.delete(file);
-                LOG.info("deleted {}", file.path());
+        for (var file : listOldestFirst(ExpiredSnapshotFinder::findExpired)) {
+            cancel.throwIfCanceled();
+            index.delete(file);
+            LOG.info("deleted {}", file.path());
+        }
+    }
+
+    /// Frees this many bytes by deleting the oldest snapshots that only a tier keeps. It deletes none if all of them
+    /// would not be enough. Any thread may call it.
+    void makeRoom(long missingBytes) throws IOException {
+        if (missingBytes <= 0) {
+            return;
+        }
+        var chosen = new ArrayList<Snapshot>();
+        var freed = 0L;
+        for (var file : listOldestFirst(ExpiredSnapshotFinder::findDispensable)) {
+            if (freed < missingBytes) {
+                chosen.add(file);
+                freed += file.bytes();
             }
         }
+        if (freed < missingBytes) {
+            return;
+        }
+        for (var file : chosen) {
+            index.delete(file);
+        }
+        notifier.tellRooms("I deleted " + Amounts.count(chosen.size(), "old snapshot") + " of " + ports.cluster()
+                + " from my disk, to make room for a new one: "
+                + Amounts.list(
+                        chosen.stream().map(file -> "`" + file.fileName() + "`").toList()) + ".\nNow "
+                + ports.folder().space().describeFree() + ". Free more space there, or lower `keep`."
+                + " `snapshots` lists what can still be restored.");
+    }
+
+    /// What the off-site storage says can keep a file here, but never make it go.
+    private List<Snapshot> listOldestFirst(BiFunction<ExpiredSnapshotFinder, ClusterState, Set<String>> rule) {
+        var onDisk = index.diskCatalog();
+        var finder = new ExpiredSnapshotFinder(
+                schedule, one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
+        var here = rule.apply(finder, index.filesAlone());
+        var everywhere = rule.apply(finder, index.withoutObservation());
+        return onDisk.all().reversed().stream()
+                .filter(file -> here.contains(file.fileName()) && everywhere.contains(file.fileName()))
+                .toList();
     }
 }

@@ -30,6 +30,10 @@ final class ScheduledSnapshotTaker {
     /// Each failure moves on to the next member, so that one sick member does not stop the schedule.
     private int failures;
 
+    interface RoomMaker {
+        void makeRoom(long missingBytes) throws IOException;
+    }
+
     ScheduledSnapshotTaker(SnapshotIndex index, SnapshotNotifier notifier) {
         this.index = index;
         this.notifier = notifier;
@@ -37,7 +41,7 @@ final class ScheduledSnapshotTaker {
         clock = index.clock();
     }
 
-    Snapshot take(Cancellation cancel) throws IOException {
+    Snapshot take(RoomMaker disk, Cancellation cancel) throws IOException {
         cancel.throwIfCanceled();
         var check = new SnapshotSourceChooser(ports, clock, cancel);
         var lineage = index.lineage();
@@ -50,6 +54,7 @@ final class ScheduledSnapshotTaker {
                 .max()
                 .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
+        disk.makeRoom(2 * bytes - ports.folder().space().spareBytes());
         ports.requireSpace(2 * bytes);
         var last = index.diskCatalog().undamaged().filter(Snapshot::isScheduled).findFirst();
         var differed = last.flatMap(one -> one.provenance().agreement())

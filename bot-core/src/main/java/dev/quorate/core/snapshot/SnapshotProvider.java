@@ -35,6 +35,9 @@ public interface SnapshotProvider {
         return SnapshotScheduleState.UNKNOWN;
     }
 
+    /// Deletes old scheduled snapshots that the cluster can do without, if that frees so many bytes.
+    default void makeRoom(ClusterName cluster, long missingBytes) {}
+
     /// The name of a file that somebody has copied into the cluster's folder, for `obtain`.
     default Optional<String> findHandedOver(ClusterName cluster) {
         return Optional.empty();

@@ -286,6 +286,18 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
+    public void makeRoom(ClusterName cluster, long missingBytes) {
+        var jobs = Objects.requireNonNull(clusters.get(cluster)).scheduled();
+        try {
+            if (jobs.isPresent()) {
+                jobs.get().localJob().makeRoom(missingBytes);
+            }
+        } catch (IOException e) {
+            LOG.warn("the old snapshots of {} were not deleted: {}", cluster, IoErrorText.describe(e));
+        }
+    }
+
+    @Override
     public Optional<String> findHandedOver(ClusterName cluster) {
         try {
             return Objects.requireNonNull(clusters.get(cluster))

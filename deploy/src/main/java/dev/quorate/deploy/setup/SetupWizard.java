@@ -227,7 +227,7 @@ public final class SetupWizard {
             var snapshotFolder = Optional.of(config.toAbsolutePath().resolveSibling(folder))
                     .filter(_ -> found.version().has(Capability.SNAPSHOTS));
             snapshotFolder.ifPresent(_ -> appendYamlKey(
-                    "    snapshots: {every: 6h, keep: 8, change-log: true}",
+                    "    snapshots: {every: 6h, keep: {last: 8, daily: 7}, change-log: true}",
                     "Snapshots, and a log of the changes between them. Both hold all keys and values, unencrypted."));
             var access = choices.noSsh() || pods.isPresent()
                     ? Optional.<HostAccess>empty()

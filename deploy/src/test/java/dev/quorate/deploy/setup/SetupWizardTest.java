@@ -122,13 +122,15 @@ final class SetupWizardTest {
     }
 
     @Test
-    void the_change_log_is_on() throws Exception {
+    void the_change_log_is_on_and_reaches_from_monday_back_to_before_friday() throws Exception {
         var config = folder.resolve("quorate.yaml");
         var setup = setup(config);
         setup.write(found(Optional.empty()), setup.newRouteFinder(AnsibleInventory.NONE));
 
         var snapshots = ConfigurationFile.read(config).clusters().getFirst().snapshots();
         assertThat(snapshots.orElseThrow().schedule().changeLog()).contains(ChangeLogSettings.DEFAULT);
+        var schedule = snapshots.orElseThrow().schedule();
+        assertThat(schedule.keep().maxAge(schedule.every()).toDays()).isEqualTo(6);
     }
 
     @Test

@@ -25,6 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemoryFolder implements SnapshotFolder {
     final Map<String, Snapshot> files = new ConcurrentHashMap<>();
     volatile boolean isFull;
+    /// What the snapshots may take before the disk is low.
+    volatile long room = 1L << 36;
     private final Map<StateFile, Set<String>> memos = new ConcurrentHashMap<>();
 
     @Override
@@ -41,7 +43,8 @@ final class MemoryFolder implements SnapshotFolder {
 
     @Override
     public Disk.Space space() {
-        return new Disk.Space("/snapshots", isFull ? 1 << 20 : 1L << 36, 1L << 37);
+        var taken = files.values().stream().mapToLong(Snapshot::bytes).sum();
+        return new Disk.Space("/snapshots", isFull ? 1 << 20 : (4L << 30) + room - taken, 1L << 37);
     }
 
     @Override
