@@ -398,7 +398,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.
-    public SnapshotScheduler attachSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> factory) {
+    public <P extends SnapshotProvider> P attachSnapshots(Function<SnapshotScheduler.Context, P> factory) {
         var snapshotScheduler = factory.apply(new SnapshotScheduler.Context(
                 recorder::openRuns,
                 cluster -> revisionTracker.readLineage(

@@ -1,5 +1,6 @@
 package dev.quorate.core.finding;
 
+import java.util.Set;
 import dev.quorate.core.cluster.Address;
 import java.util.List;
 /// One kind of finding, and its row in the page of symptoms and cures.
@@ -8,6 +9,20 @@ import java.util.List;
 /// - `symptom`, `cause`, `cure`: in general terms, without naming a host
 
 public record Code(String id, Layer layer, Severity severity, String symptom, String cause, String cure) {
+
+    /// The bot's own chores, which leave the cluster and every backup as good as they were. All are notes, so none
+    /// becomes an incident. A backup that is missed, damaged or not copied is no chore, and neither is a failed test.
+    private static final Set<String> HOUSEKEEPING = Set.of(
+            "snapshot-not-tested", "change-log-not-tested", "change-log-no-snapshot", "host-not-checked", "bot-slow");
+
+    /// Takes an id, because the store keeps no more of a code.
+    public static boolean isHousekeeping(String id) {
+        return HOUSEKEEPING.contains(id);
+    }
+
+    public boolean isHousekeeping() {
+        return isHousekeeping(id);
+    }
 
     /// Begins a finding of this kind. `summary` is one sentence that names the subject and the cause.
     public Finding at(Subject subject, String summary) {

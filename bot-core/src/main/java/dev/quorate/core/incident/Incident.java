@@ -1,5 +1,6 @@
 package dev.quorate.core.incident;
 
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent.Acknowledged;
 import dev.quorate.core.incident.IncidentEvent.Assessed;
 import dev.quorate.core.incident.IncidentEvent.Called;
@@ -22,9 +23,10 @@ public record Incident(List<IncidentEntry> entries) {
     /// From a call to its first reminder. Each further one waits twice as long, so that a weekend fills no room.
     public static final Duration FIRST_REMINDER_DELAY = Duration.ofMinutes(5);
 
-    /// Of incidents that were open together, the one that people mean comes last: the most urgent, and then the
-    /// newest.
+    /// Of incidents that were open together, the one that people mean comes last: the most urgent, then one about
+    /// the cluster itself, and then the newest.
     public static final Comparator<Incident> BY_GRAVITY = Comparator.comparing(Incident::worstUrgency)
+            .thenComparing(incident -> !incident.isAboutBackups())
             .thenComparing(incident -> incident.opened().since());
 
     /// An event of a known kind, with the time at which it was recorded.
@@ -52,6 +54,28 @@ public record Incident(List<IncidentEntry> entries) {
 
     public Opened opened() {
         return (Opened) entries.getFirst().event();
+    }
+
+    public IncidentTopic topic() {
+        return new IncidentTopic(opened().topic());
+    }
+
+    /// Whether it is about the snapshots or the change log, and says nothing about the cluster itself.
+    public boolean isAboutBackups() {
+        return topic().isAboutSnapshots();
+    }
+
+    /// Whether people mean the other incident while both are open. Trouble with the backups, or a warning, can last
+    /// for days, and must not take the `ack` or the plans of an alarm that comes meanwhile.
+    public boolean givesWayTo(Incident other) {
+        return isAboutBackups()
+                ? !other.isAboutBackups()
+                : !isGrave() && other.isGrave() && other.opened().since().isAfter(opened().since());
+    }
+
+    /// Only such an incident is sure to have every plan of its time.
+    public boolean isGrave() {
+        return topic().equals(IncidentTopic.MEMBERS) || worstUrgency().compareTo(Urgency.WARNING) > 0;
     }
 
     /// Empty while it lasts. Only `Returned` follows an end.
@@ -124,9 +148,11 @@ public record Incident(List<IncidentEntry> entries) {
                 .orElse(Urgency.NONE);
     }
 
-    /// How things stand, by the latest diagnosis.
-    public String latestHeadline() {
-        return diagnosis().map(Diagnosed::headline).orElseGet(this::title);
+    /// The headline of the latest diagnosis. It has its time, because the cluster may have changed since.
+    public String describeLastReport() {
+        return lastEventOf(Diagnosed.class)
+                .map(last -> last.event().headline() + " (Reported at " + Utc.day(last.at()) + ".)")
+                .orElseGet(this::title);
     }
 
     /// Whoever said `ack` last.

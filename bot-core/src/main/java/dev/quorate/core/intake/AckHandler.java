@@ -42,13 +42,18 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         }
     }
 
-    /// Of the open incidents that fit, those that wait for an `ack` are meant, if there are any.
+    /// Of the open incidents that fit and give way to no other, those that wait for an `ack` are meant, if there are
+    /// any. The most urgent comes first.
     private List<Incident> findIncidents(IncomingMessage incoming, ParsedCommand.Ack ack) {
-        var open = watch.incidents().recentIncidents().stream()
+        var fitting = watch.incidents().recentIncidents().stream()
                 .filter(incident -> incident.isOpen() && rooms.mayShow(incoming, incident))
                 .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
                 .filter(incident ->
                         ack.word().stream().allMatch(word -> incident.id().matches(word) || isAbout(incident, word)))
+                .toList();
+        var open = fitting.stream()
+                .filter(incident -> fitting.stream().noneMatch(incident::givesWayTo))
+                .sorted(Incident.BY_GRAVITY.reversed())
                 .toList();
         var waiting = open.stream().filter(AckHandler::waitsForAck).toList();
         return waiting.isEmpty() ? open : waiting;
@@ -63,9 +68,9 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private void askWhichIncident(IncomingMessage incoming, List<Incident> several) {
-        var offered = several.reversed().stream().limit(MAX_CHOICES).toList();
+        var offered = several.stream().limit(MAX_CHOICES).toList();
         var lines = offered.stream()
-                .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
+                .map(incident -> "Say `" + ackCommand(incident) + "` for: " + watch.describeNow(incident))
                 .collect(Collectors.joining("\n"));
         var refusal =
                 CommandRefusals.nothingDone(RefusalCode.AMBIGUOUS, "Incidents are open on several clusters.", lines);
@@ -120,10 +125,10 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         return incident.lastAcknowledgement().map(ack -> ack.event().person()).stream();
     }
 
-    private static String describeAck(String person, Incident before) {
+    private String describeAck(String person, Incident before) {
         var former = ownerOf(before).filter(owner -> !owner.equals(person)).findFirst();
         var verb = former.map(owner -> " takes over from " + owner + ": ").orElse(" is working on it: ");
-        return person + verb + before.latestHeadline();
+        return person + verb + watch.describeNow(before);
     }
 
     private static Refusal refuseNoneOpen(Optional<String> word) {

@@ -232,7 +232,8 @@ public record BotQuestionHandler(
 
     private String watchRemarks(List<RunQueue> roomQueues) {
         return roomQueues.stream()
-                .flatMap(queue -> watch.statusRemarks(queue.name()).stream())
+                .flatMap(queue -> Stream.concat(
+                        watch.statusRemarks(queue.name()).stream(), watch.describeHousekeeping(queue.name()).stream()))
                 .map("\n"::concat)
                 .collect(Collectors.joining());
     }

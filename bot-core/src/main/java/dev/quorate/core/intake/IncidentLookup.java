@@ -36,11 +36,15 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .toList();
     }
 
-    /// The incident that began last, with its runs. It may be open. A lesser fault that began during an incident,
-    /// such as a late snapshot, does not take its place.
+    /// The incident that began last, with its runs. It may be open. A lesser fault that began during an incident
+    /// does not take its place. Trouble with the backups counts only if nothing else is among the newest.
     Optional<IncidentSummary> findLatest(IncomingMessage incoming, ClusterName cluster) {
-        var newest = listNewest(incoming, cluster).stream()
+        var all = listNewest(incoming, cluster).stream()
                 .map(IncidentSummary::incident)
+                .filter(one -> !one.topic().isHousekeeping())
+                .toList();
+        var newest = all.stream()
+                .filter(one -> !one.isAboutBackups() || all.stream().allMatch(Incident::isAboutBackups))
                 .toList();
         return newest.stream()
                 .filter(one -> one.equals(newest.getFirst())
@@ -50,6 +54,7 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
     }
 
     /// What "the incident" means in a room: the latest one, unless it is over and a repair without one came later.
+    /// No repair is hidden by trouble with the backups.
     Optional<Episode> findLatestEpisode(IncomingMessage incoming, ClusterName cluster) {
         var incident = findLatest(incoming, cluster);
         var repair = recorder.auditRecord().runs(cluster).stream()
@@ -57,7 +62,8 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .map(recorder::progress)
                 .filter(run -> run.state().isOver() && run.hasChangedAnything())
                 .findFirst()
-                .filter(run -> incident.stream().allMatch(one -> endedBefore(one.incident(), run)));
+                .filter(run -> incident.stream()
+                        .allMatch(one -> one.incident().isAboutBackups() || endedBefore(one.incident(), run)));
         return repair.map(run -> toEpisode(incoming, run)).or(() -> incident);
     }
 
@@ -87,7 +93,7 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
     private Episode toEpisode(IncomingMessage incoming, RunProgress run) {
         return incidents.openDuring(run.run()).stream()
                 .map(this::read)
-                .filter(incident -> rooms.mayShow(incoming, incident))
+                .filter(incident -> rooms.mayShow(incoming, incident) && !incident.isAboutBackups())
                 .max(Incident.BY_GRAVITY)
                 .<Episode>map(this::summarizeWithRuns)
                 .orElseGet(() -> new RunRecap(run, recorder.entries(run.run())));

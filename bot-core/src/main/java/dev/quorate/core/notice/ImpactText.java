@@ -34,6 +34,9 @@ record ImpactText(Incident incident, List<RunRecap> runs, TimeFormat times) {
 
     /// Never empty.
     List<String> describe() {
+        if (incident.isAboutBackups()) {
+            return List.of("This incident is only about the backups, which clients do not notice.");
+        }
         var ofRuns = runs.stream().filter(RunRecap::hasStarted).flatMap(run -> run.describeOutage(times).stream());
         if (!incident.isAssessed()) {
             var reported = "The watch reported: \"" + incident.title() + "\"";

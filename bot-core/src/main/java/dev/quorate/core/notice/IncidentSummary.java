@@ -103,7 +103,9 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         incident.requestedPlans().stream()
                 .filter(plan -> runOf(plan).isEmpty())
                 .forEach(plan -> repairs.add("The record of plan " + plan.plan() + " cannot be read."));
-        if (repairs.isEmpty()) {
+        if (repairs.isEmpty() && !incident.isGrave()) {
+            repairs.add("No plan has been run for this problem.");
+        } else if (repairs.isEmpty()) {
             repairs.add(
                     incident.isOpen()
                             ? "No plan has changed the cluster so far."

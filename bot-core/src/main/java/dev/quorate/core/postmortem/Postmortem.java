@@ -116,6 +116,9 @@ public record Postmortem(
         if (cluster.isEmpty()) {
             return "Quorate could not reach its clusters";
         }
+        if (incident.isAboutBackups()) {
+            return "The backups of " + cluster + " needed attention";
+        }
         var assessments = incident.eventsOf(IncidentEvent.Assessed.class).stream()
                 .map(Incident.TimedEvent::event)
                 .toList();

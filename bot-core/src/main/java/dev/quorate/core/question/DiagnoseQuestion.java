@@ -244,7 +244,10 @@ public record DiagnoseQuestion() implements Question {
         causes.stream().limit(MAX_CAUSES_EXPLAINED).forEach(alike -> rows.addAll(explainCause(alike)));
         var unexplained = causes.stream().skip(MAX_CAUSES_EXPLAINED).flatMap(List::stream);
         rows.addAll(FindingText.listSummaries("Other problems:", unexplained.toList()));
-        rows.addAll(FindingText.listNotes(findings));
+        // A missing test of the backups is never why etcd has a fault, and beside one it would be read as that.
+        rows.addAll(FindingText.listNotes(findings.stream()
+                .filter(note -> !(note.code().isHousekeeping() && Findings.isSnapshotWarning(note)))
+                .toList()));
         return rows;
     }
 

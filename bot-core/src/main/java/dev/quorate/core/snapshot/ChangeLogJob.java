@@ -5,6 +5,7 @@ import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.detect.bot.ChangeLogDetector;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -185,8 +186,10 @@ final class ChangeLogJob {
 
     /// The watch reports what lasts. A gap ends with the next snapshot, before the watch has seen it.
     private void tellRooms(ChangeLogState state, boolean hasCaughtUp) {
-        for (var fault :
-                notifier.isWatched() ? List.<ChangeLogState.Fault>of() : List.of(ChangeLogState.Fault.values())) {
+        for (var fault : ChangeLogState.Fault.values()) {
+            if (notifier.isLeftToWatch(ChangeLogDetector.codeOf(fault))) {
+                continue;
+            }
             var why = state.faults().get(fault);
             if (why != null
                     && !notifier.hasTold("LOG " + fault)

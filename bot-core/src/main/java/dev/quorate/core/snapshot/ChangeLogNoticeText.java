@@ -8,17 +8,19 @@ import dev.quorate.core.cluster.Utc;
 record ChangeLogNoticeText(ClusterName cluster) {
 
     String describeFault(ChangeLogState.Fault fault, String why) {
-        return withQuestion(
-                switch (fault) {
-                    case BEHIND ->
+        return switch (fault) {
+            case BEHIND ->
+                withQuestion(
                         "The change log of " + cluster + " is behind: " + why + ".\nA restore would lose the newest"
-                                + " writes. I keep trying, and will tell you when it works.";
-                    case COPY ->
-                        "I cannot copy the change log of " + cluster + " to " + why
-                                + ".\nNew changes are only on my own disk. I keep trying.";
-                    case REPLAY_TEST ->
-                        "The replay test of the change log of " + cluster + " did not finish: " + why + ".";
-                });
+                                + " writes. I keep trying, and will tell you when it works.");
+            case COPY ->
+                withQuestion("I cannot copy the change log of " + cluster + " to " + why
+                        + ".\nNew changes are only on my own disk. I keep trying.");
+            case REPLAY_TEST ->
+                "The change log of " + cluster + " gets no replay test with a real etcd: " + why
+                        + ".\nThis is about my own machine, and does not stop the change log. `quorate check` there"
+                        + " says what the test needs, such as etcd's programs in `drill-with`.";
+        };
     }
 
     String describeRecovery(ChangeLogState.Fault fault) {

@@ -2,6 +2,8 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.detect.bot.SnapshotFaultDetector;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tells a cluster's rooms once that something is wrong with its snapshots, and once that it is resolved. What is
-/// also a finding is left to the watch, if the cluster has one.
+/// also a finding is left to the watch, if the cluster has one, unless it is only housekeeping.
 final class SnapshotNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotNotifier.class);
     private static final String DIFFER_NOTICE = "DIFFER";
@@ -49,7 +51,7 @@ final class SnapshotNotifier {
     synchronized void reportFault(Fault fault, String why) {
         index.setFault(fault, Optional.of(why));
         if (!toldKeys.contains(faultKey(fault))) {
-            tellUnlessWatched(text.describeFault(fault, why));
+            tellUnlessWatched(fault, text.describeFault(fault, why));
             toldKeys.add(faultKey(fault));
             saveToldKeys();
         }
@@ -69,7 +71,7 @@ final class SnapshotNotifier {
             toldKeys.remove(SUSPENDED_NOTICE);
         }
         if (toldKeys.contains(faultKey(fault))) {
-            tellUnlessWatched(words);
+            tellUnlessWatched(fault, words);
             toldKeys.remove(faultKey(fault));
             saveToldKeys();
         }
@@ -79,8 +81,12 @@ final class SnapshotNotifier {
         return isWatched;
     }
 
-    private void tellUnlessWatched(String words) {
-        if (isWatched) {
+    boolean isLeftToWatch(Code code) {
+        return isWatched && !code.isHousekeeping();
+    }
+
+    private void tellUnlessWatched(Fault fault, String words) {
+        if (isLeftToWatch(SnapshotFaultDetector.codeOf(fault))) {
             LOG.warn("{}", words.replace('\n', ' '));
         } else {
             tellRooms(words);

@@ -2,11 +2,11 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.question.StatusHeadline;
@@ -21,7 +22,6 @@ import dev.quorate.core.watch.polling.BackgroundObserver;
 import dev.quorate.core.watch.polling.ClusterHistory;
 import dev.quorate.core.watch.polling.EndpointPoller;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -326,6 +326,15 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         return poll.map(now -> StatusHeadline.of(
                         now.seen(), faultDiagnoser.currentAdvice(now).findings()))
                 .orElse("I have not observed " + name() + " yet.");
+    }
+
+    /// The headline tells of the members. Any other topic adds its finding, or two incidents would read the same.
+    String describeNow(IncidentTopic topic) {
+        var own = poll.stream()
+                .flatMap(now -> FaultDiagnoser.findingsOn(topic, now.findings()).stream())
+                .filter(_ -> !topic.equals(IncidentTopic.MEMBERS))
+                .findFirst();
+        return describeState() + own.map(finding -> " " + finding.summary()).orElse("");
     }
 
     List<String> describeOpenNotices() {

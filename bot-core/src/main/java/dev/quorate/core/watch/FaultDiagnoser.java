@@ -11,6 +11,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
@@ -18,7 +19,6 @@ import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.watch.FaultExplanation.Completeness;
 import dev.quorate.core.watch.polling.BackgroundObserver;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
@@ -107,7 +107,9 @@ final class FaultDiagnoser {
         // The hosts know nothing of snapshots.
         if (!own.isEmpty() && own.stream().allMatch(Findings::isAboutSnapshots)) {
             var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
-            var report = DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found);
+            var report = subject.topic().isAboutSnapshots()
+                    ? IncidentText.reportBackups(poll.seen().name(), found)
+                    : DiagnoseQuestion.reportOn(poll.seen(), poll.findings(), found);
             return Optional.of(
                     FaultExplanation.of(subject.fault(), report.about(own)).withNextStep(found.rows()));
         }
@@ -219,7 +221,7 @@ final class FaultDiagnoser {
                 || news.stream().map(FaultKeys::kindOf).anyMatch(kinds::contains);
     }
 
-    private static List<Finding> findingsOn(IncidentTopic topic, List<Finding> findings) {
+    static List<Finding> findingsOn(IncidentTopic topic, List<Finding> findings) {
         return findings.stream()
                 .filter(finding -> FaultFinder.countsAsFault(finding)
                         && IncidentTopic.of(finding).equals(topic))

@@ -1,8 +1,8 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.watch.FaultExplanation.Completeness;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -209,9 +209,9 @@ final class FaultEscalator {
         if (!round.muted().test(topic)
                 && !lasting.stream().allMatch(FaultKeys::callsNobody)
                 && lasting.containsAll(grave)) {
-            notifier.remindIfDue(topic, fault.urgency());
+            notifier.remindIfDue(topic, fault.urgency(), explainer);
         }
-        notifier.showResponses(topic);
+        notifier.showResponses(topic, explainer);
     }
 
     /// Edits the notice, unless the hosts show a loss of data that is news.

@@ -14,7 +14,7 @@ import dev.quorate.core.detect.host.NextBootDetector;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
-import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.incident.IncidentTopic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

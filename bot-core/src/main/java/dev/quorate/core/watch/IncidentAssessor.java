@@ -9,8 +9,8 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Service;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import java.util.List;
 
@@ -22,9 +22,12 @@ final class IncidentAssessor {
     static IncidentEvent.Assessed assess(
             IncidentTopic topic, ClusterState seen, List<Finding> reported, List<Finding> polled) {
         var faults = reported.stream().filter(FaultFinder::countsAsFault).toList();
+        // An incident of the backups counts no members, so that it takes no turn when one fails.
         return new IncidentEvent.Assessed(
                 Service.of(Availability.of(seen, reported.isEmpty() ? polled : reported)),
-                seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0),
+                seen.health() instanceof ClusterHealth.Clear clear && !topic.isAboutSnapshots()
+                        ? clear.quorum()
+                        : new Quorum(0, 0),
                 faults.stream()
                         .filter(finding -> belongsTo(topic, finding, seen) || isLeadingCause(finding, faults))
                         .map(IncidentAssessor::toFault)

@@ -5,16 +5,17 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,7 +110,7 @@ final class IncidentNotifier {
                 .findOpen(notice.topic())
                 .map(IncidentText::describeOwner)
                 .orElse("");
-        return cluster + ", since " + Utc.day(notice.began()) + ": " + notice.what()
+        return cluster + ", since " + Utc.day(notice.began()) + ": " + IncidentText.quoteFault(notice)
                 + (owner.isEmpty() ? "" : " " + owner);
     }
 
@@ -146,7 +147,7 @@ final class IncidentNotifier {
     }
 
     /// Calls again with a new notice, if nobody has said `ack` in time for a fault that is now this urgent.
-    void remindIfDue(IncidentTopic topic, Urgency urgency) {
+    void remindIfDue(IncidentTopic topic, Urgency urgency, FaultEscalator.Explainer explainer) {
         var last = shown.get(topic);
         var isDue = incidents.findOpen(topic).stream()
                 .anyMatch(incident ->
@@ -157,19 +158,38 @@ final class IncidentNotifier {
                 incidents.recordReminder(message);
                 postToTerminals(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
                 save(message);
-                postIfChanged(message, true, last.found(), incidents.findOpen(topic));
+                postAgain(message, true, last, explainer);
             });
         }
     }
 
     /// Tells what has happened without a change in the cluster: an `ack`, a request, or a state that has lasted.
-    void showResponses(IncidentTopic topic) {
+    void showResponses(IncidentTopic topic, FaultEscalator.Explainer explainer) {
         var last = shown.get(topic);
         if (last != null) {
             var calls = last.fault().callsPeople();
-            findOpenNotice(topic)
-                    .ifPresent(open -> postIfChanged(open, calls, last.found(), incidents.findOpen(topic)));
+            findOpenNotice(topic).ifPresent(open -> postAgain(open, calls, last, explainer));
         }
+    }
+
+    /// Only the notices about the members and the network are written anew when a member fails. Those about the
+    /// backups count no members. Any other gets the present headline before it is posted again.
+    private void postAgain(PostedNotice message, boolean calls, ShownFault last, FaultEscalator.Explainer explainer) {
+        var topic = message.topic();
+        var incident = incidents.findOpen(topic);
+        var found = last.found();
+        if (incident.isPresent()
+                && !(topic.equals(IncidentTopic.MEMBERS)
+                        || topic.equals(IncidentTopic.NETWORK)
+                        || topic.isAboutSnapshots())
+                && !IncidentText.contentHash(message, found.report(), incident.filter(_ -> hasStore))
+                        .equals(message.shown())) {
+            var rows = new ArrayList<>(found.report().rows());
+            rows.set(0, Report.Row.headline(explainer.describeState(topic)));
+            found = found.mapReport(report -> report.withRows(rows));
+            shown.put(topic, new ShownFault(last.fault(), found));
+        }
+        postIfChanged(message, calls, found, incident);
     }
 
     private void postIfChanged(
@@ -218,10 +238,14 @@ final class IncidentNotifier {
         return IncidentText.reportEnded(message, lead + " " + explainer.describeState(message.topic()), incident);
     }
 
+    /// Housekeeping holds back no all-clear, and trouble with the backups none about the cluster itself.
     private boolean isLast(PostedNotice message, Predicate<IncidentTopic> lasts) {
         return postedNotices().values().stream()
-                .noneMatch(
-                        other -> other.isOpen() && !other.topic().equals(message.topic()) && lasts.test(other.topic()));
+                .filter(PostedNotice::isOpen)
+                .map(PostedNotice::topic)
+                .filter(other -> !other.equals(message.topic()) && !other.isHousekeeping())
+                .filter(other -> !other.isAboutSnapshots() || message.topic().isAboutSnapshots())
+                .noneMatch(lasts);
     }
 
     /// Ends an incident that has lost its notice: the store failed between the two, or another watch has opened it.
@@ -271,10 +295,13 @@ final class IncidentNotifier {
         }
     }
 
+    /// The notices that 0.8.0 has posted about the housekeeping of the backups are dropped, so they get no all-clear.
     private Map<IncidentTopic, PostedNotice> postedNotices() {
         if (cachedNotices.isEmpty()) {
             cachedNotices = Optional.of(environment.store().read("told/" + storeKey).stream()
                     .map(PostedNotice::fromRow)
+                    .filter(message -> !(message.topic().isHousekeeping()
+                            && message.topic().isAboutSnapshots()))
                     .collect(Collectors.toUnmodifiableMap(PostedNotice::topic, message -> message)));
         }
         return cachedNotices.get();

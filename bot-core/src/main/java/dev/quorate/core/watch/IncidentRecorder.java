@@ -5,11 +5,11 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -81,8 +81,7 @@ public final class IncidentRecorder {
 
     private synchronized void importIncidents(Incident incident) {
         var opened = incident.opened();
-        var own =
-                findNewest(sourceOf(opened), new IncidentTopic(opened.topic())).filter(Incident::isOpen);
+        var own = findNewest(sourceOf(opened), incident.topic()).filter(Incident::isOpen);
         incident.entries().forEach(this::enqueue);
         cache(incident);
         own.ifPresent(older -> {
@@ -139,13 +138,23 @@ public final class IncidentRecorder {
                 .map(incident -> publishChange(incident.with(clock.now(), event)));
     }
 
-    /// Adds the plan to each open incident of its cluster that lacks it.
+    /// Adds the plan to the open incidents of its cluster that it can be about. It stays with the one that it has
+    /// joined, also if that ends before the plan does. The only plan that helps the backups saves a snapshot.
     public synchronized void addPlan(RunProgress run) {
         var plan = run.plan();
         var asker = run.request().asker();
         var asked = new IncidentEvent.PlanAsked(run.run(), run.digest().brief(), plan.title(), asker);
-        openIncidents(plan.ask().cluster().value()).stream()
+        var cluster = plan.ask().cluster().value();
+        var rivals = recentIncidents().stream()
+                .filter(incident -> incident.opened().cluster().equals(cluster))
+                .filter(incident ->
+                        incident.isOpen() || incident.requestedPlans().contains(asked))
+                .toList();
+        var onlySaves = plan.ask().runbook().equals("save-snapshot");
+        openIncidents(cluster).stream()
                 .filter(incident -> !incident.requestedPlans().contains(asked))
+                .filter(incident -> (onlySaves || !incident.isAboutBackups())
+                        && rivals.stream().noneMatch(incident::givesWayTo))
                 .forEach(incident -> {
                     addEvent(incident.id(), asked);
                     onPlanAdded.accept(run, incident);
@@ -170,7 +179,7 @@ public final class IncidentRecorder {
         recentById.put(incident.id(), incident);
         newestBySource
                 .computeIfAbsent(sourceOf(incident.opened()), _ -> new HashMap<>())
-                .put(new IncidentTopic(incident.opened().topic()), incident.id());
+                .put(incident.topic(), incident.id());
     }
 
     private void enqueue(IncidentEntry entry) {

@@ -1,23 +1,26 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.question.UrgencyText;
 import dev.quorate.core.watch.alert.AlertText;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,6 +130,14 @@ final class IncidentText {
                         .map(finding -> finding.withCures(List.of()))
                         .toList())
                 .offering(List.of("diagnose"));
+    }
+
+    /// It says nothing about the members, or it would pass for the cause of one that is down.
+    static Report reportBackups(ClusterName cluster, Advice found) {
+        var rows = new ArrayList<>(
+                List.of(Report.Row.headline("The backups of " + cluster + " need attention."), Report.Row.GAP));
+        rows.addAll(FindingText.report(found.findings()).rows());
+        return Report.of(rows).offering(found.commands());
     }
 
     static Report reportEnded(PostedNotice message, String headline, Optional<Incident> incident) {

@@ -3,11 +3,11 @@ package dev.quorate.core.watch;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +34,7 @@ record IncidentTracker(
     }
 
     List<IncidentTopic> openTopics() {
-        return recorder.openIncidents(source).stream()
-                .map(incident -> new IncidentTopic(incident.opened().topic()))
-                .toList();
+        return recorder.openIncidents(source).stream().map(Incident::topic).toList();
     }
 
     /// Returns the notice's incident. Alerts that etcd does not confirm, the bot's own faults, and trouble that

@@ -133,7 +133,7 @@ public final class PagerAlerts {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
         var annotations = new HashMap<>(Map.of(
-                "summary", incident.latestHeadline(),
+                "summary", incident.describeLastReport(),
                 "description", description,
                 "cause", cause,
                 "next_step", nextStep,

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.watch.polling.FaultKeys;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

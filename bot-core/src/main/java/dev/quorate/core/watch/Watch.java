@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
@@ -138,7 +139,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     }
 
     /// Continues the incidents of the last bot. Those of clusters and rooms that are no longer watched end here, so
-    /// that their alerts do.
+    /// that their alerts do. So do those that 0.8.0 has opened for housekeeping, without a word in the rooms.
     public void resumeIncidents() {
         var recorder = sharedParts.recorder();
         recorder.load();
@@ -148,9 +149,12 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
                 .collect(Collectors.toSet());
         var ended = new IncidentEvent.Closed(
                 sharedParts.clock().now(), "It is no longer watched, because my configuration has changed.");
+        var chore = new IncidentEvent.Closed(
+                sharedParts.clock().now(), "It is only my own housekeeping, which `status` shows while it lasts.");
         for (var incident : recorder.recentIncidents()) {
             var isWatched = sources.contains(IncidentRecorder.sourceOf(incident.opened()));
-            recorder.addEvent(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
+            var next = isWatched ? new IncidentEvent.Continued() : ended;
+            recorder.addEvent(incident.id(), incident.topic().isHousekeeping() ? chore : next);
         }
         recorder.flush();
     }
@@ -259,6 +263,24 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
                 .forEach((host, until) -> remarks.add("My calls about the member " + host + " of " + cluster
                         + " are muted until " + Utc.day(until) + "."));
         return remarks;
+    }
+
+    /// For `status`: the bot's own chores that the latest poll shows.
+    public List<String> describeHousekeeping(ClusterName name) {
+        return cluster(name).stream()
+                .flatMap(status -> status.findings().stream())
+                .filter(finding -> finding.code().isHousekeeping())
+                .map(finding -> "For information: " + finding.summary())
+                .toList();
+    }
+
+    /// Says how an open incident stands by the latest poll, or else what was last reported, and when.
+    public String describeNow(Incident incident) {
+        return watches.values().stream()
+                .filter(watch -> watch.name().value().equals(incident.opened().cluster()) && watch.hasObserved())
+                .map(watch -> watch.describeNow(incident.topic()))
+                .findFirst()
+                .orElseGet(incident::describeLastReport);
     }
 
     /// When each quiet ends. Answers from memory.

@@ -68,8 +68,9 @@ public record PostmortemExport(Postmortem document, List<Appendix> appendices, P
         var appendices = new ArrayList<>(
                 during.stream().map(PostmortemExport::describeMessages).toList());
         appendices.add(describeRun(run, source));
-        var gravest =
-                during.stream().max((one, other) -> Incident.BY_GRAVITY.compare(one.incident(), other.incident()));
+        var gravest = during.stream()
+                .filter(one -> !one.incident().isAboutBackups())
+                .max((one, other) -> Incident.BY_GRAVITY.compare(one.incident(), other.incident()));
         var document = gravest.map(Postmortem::of).orElseGet(() -> Postmortem.of(run));
         return new PostmortemExport(document, appendices, PodNames.of(run.run().plan()));
     }

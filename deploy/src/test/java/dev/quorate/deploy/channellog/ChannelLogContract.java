@@ -255,7 +255,8 @@ abstract class ChannelLogContract {
             softly.assertThat(account.mentions()).containsAll(ChatRoom.PEOPLE);
             softly.assertThat(Post.flatten(account.text()))
                     .as("the present state")
-                    .contains(Post.flatten(night.incident().latestHeadline()));
+                    .contains(Post.flatten(
+                            night.incident().diagnosis().orElseThrow().headline()));
         });
     }
 

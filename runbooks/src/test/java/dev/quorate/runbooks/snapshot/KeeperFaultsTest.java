@@ -3,6 +3,7 @@ package dev.quorate.runbooks.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
@@ -19,6 +20,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.SceneFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,8 +125,11 @@ final class KeeperFaultsTest {
         assertThat(bot.answer("snapshots")).doesNotContain("`latest` asks");
     }
 
-    @Test
-    void restore_tests_that_run_out_of_memory_stop_until_somebody_allows_them() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restore_tests_that_run_out_of_memory_stop_until_somebody_allows_them(boolean isWatched) {
+        bot.isWatched = isWatched;
+        bot.restart();
         cluster.duringTest = () -> {
             throw new RestoreTester.OutOfMemory("etcd ran out of memory");
         };
@@ -139,6 +145,22 @@ final class KeeperFaultsTest {
         cluster.folder.writeStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS, Set.of());
         bot.periods(1);
         assertThat(bot.room.getLast()).contains("work again");
+    }
+
+    @Test
+    void a_watched_cluster_is_told_once_of_a_missing_replay_test_also_after_a_restart(@TempDir Path folder) {
+        try (var recording = new RecordingBot(folder, 2)) {
+            recording.isWatched = true;
+            recording.hasEtcd = false;
+            for (var start = 0; start < 2; start++) {
+                recording.restart();
+                IntStream.range(0, 30).forEach(_ -> recording.after(Duration.ofMinutes(5)));
+
+                assertThat(recording.look().schedule().changeLog().faults())
+                        .containsKey(ChangeLogState.Fault.REPLAY_TEST);
+                assertThat(recording.room).singleElement().asString().contains("no replay test", "`drill-with`");
+            }
+        }
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class ModelCluster implements EtcdPort, ForwardingEtcdReader, Simul
     /// Returns new ports for one process of the bot.
     public SnapshotPorts openSnapshotPorts(SnapshotSchedule schedule) {
         var inventory = cluster.inventory(List.of());
-        var programs = new ModelPrograms(folder);
+        var programs = new ModelPrograms(folder, true);
         return new SnapshotPorts(
                 inventory.name(),
                 Optional.of(schedule),

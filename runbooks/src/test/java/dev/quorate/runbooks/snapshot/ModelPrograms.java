@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The etcd programs that test and replay the snapshots of a [ModelFolder].
-record ModelPrograms(ModelFolder folder) implements RestoreTester, ChangeReplayer {
+record ModelPrograms(ModelFolder folder, boolean hasEtcd) implements RestoreTester, ChangeReplayer {
     @Override
     public Optional<String> findDamage(Snapshot snapshot, Cancellation cancel) {
         return Optional.empty();
@@ -26,6 +26,9 @@ record ModelPrograms(ModelFolder folder) implements RestoreTester, ChangeReplaye
 
     @Override
     public Result restore(Snapshot snapshot, long hashAt, Cancellation cancel) {
+        if (!hasEtcd) {
+            return new NoEtcdBinary("I lack etcd or etcdctl 3.6 for a restore test");
+        }
         var held = folder.dataOf(snapshot.sha256());
         return new Restored(
                 new Version(3, 6, 7), held.revision, OptionalLong.of(held.keys.size()), Optional.of(held.hash()));

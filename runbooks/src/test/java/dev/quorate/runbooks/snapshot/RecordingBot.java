@@ -52,6 +52,11 @@ final class RecordingBot implements AutoCloseable {
     final List<String> room = new ArrayList<>();
     final ModelEtcd etcd;
 
+    /// Both take effect at the next restart.
+    boolean isWatched;
+
+    boolean hasEtcd = true;
+
     private final LockstepThreads threads = new LockstepThreads(clock);
     private final MemoryPlace place = new MemoryPlace(clock);
     private final MemoryLogStorage logCopies = new MemoryLogStorage();
@@ -69,7 +74,7 @@ final class RecordingBot implements AutoCloseable {
 
     void restart() {
         close();
-        var programs = new ModelPrograms(etcd.folder);
+        var programs = new ModelPrograms(etcd.folder, hasEtcd);
         var log = new SnapshotPorts.ChangeLogPorts(
                 new ChangeLogFolder(etcd.folder.path().resolve("changes")),
                 new ChangeLogFolder(etcd.folder.path().resolve("fetched")),
@@ -85,7 +90,7 @@ final class RecordingBot implements AutoCloseable {
                         programs,
                         Optional.of(place),
                         Optional.of(log))),
-                new SnapshotScheduler.Context(List::of, _ -> lineage, _ -> false, (_, text) -> room.add(text)),
+                new SnapshotScheduler.Context(List::of, _ -> lineage, _ -> isWatched, (_, text) -> room.add(text)),
                 () -> isRunning,
                 threads,
                 threads);

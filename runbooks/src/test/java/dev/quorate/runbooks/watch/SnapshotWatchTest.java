@@ -60,7 +60,7 @@ final class SnapshotWatchTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RESTORE_TEST")
     void a_fault_is_told_at_the_next_look_once_and_calls_nobody(SnapshotScheduleState.Fault fault)
             throws InterruptedException {
         looks(5);
@@ -82,7 +82,7 @@ final class SnapshotWatchTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPLAY_TEST")
     void a_fault_of_the_change_log_is_told_once_and_calls_nobody(ChangeLogState.Fault fault)
             throws InterruptedException {
         looks(5);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
@@ -18,6 +19,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.core.watch.Watch;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +53,9 @@ final class WatchingBot implements AutoCloseable {
     final List<Site> sites = new ArrayList<>();
     final FailingStore disk;
     final FakePager pager;
+    /// What the schedule of snapshots reports.
+    volatile SnapshotScheduleState backups = SnapshotScheduleState.UNKNOWN;
+
     private final TestBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
@@ -116,8 +122,23 @@ final class WatchingBot implements AutoCloseable {
                         List.of(pager),
                         Optional.of(new WebPageAddress("https://quorate.example.com")),
                         Optional.of(pager)));
-        bot.start();
+        start();
         passes(Duration.ofMinutes(1));
+    }
+
+    private void start() {
+        bot.start();
+        var _ = bot.engine().attachSnapshots(_ -> new SnapshotProvider() {
+            @Override
+            public Result obtain(ClusterName cluster, String word, Consumer<String> progress) {
+                return new Ready(List.of());
+            }
+
+            @Override
+            public SnapshotScheduleState scheduleState(ClusterName cluster) {
+                return backups;
+            }
+        });
     }
 
     Site site() {
@@ -140,7 +161,7 @@ final class WatchingBot implements AutoCloseable {
     void restartsAfter(Runnable meanwhile) {
         bot.close();
         meanwhile.run();
-        bot.start();
+        start();
     }
 
     /// Each look comes at the end of its ten seconds.

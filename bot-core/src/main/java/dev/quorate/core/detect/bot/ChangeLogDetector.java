@@ -38,10 +38,10 @@ public final class ChangeLogDetector implements Detector {
     static final Code NOT_TESTED = new Code(
             "change-log-not-tested",
             Layer.CLUSTER,
-            Severity.WARNING,
-            "The change log gets no replay test.",
+            Severity.NOTE,
+            "The change log gets no replay test with a real etcd.",
             "The bot's machine lacks etcd, memory or disk space.",
-            "Run `quorate check` on the bot's machine.");
+            "Run `quorate check` on the bot's machine. `drill-with` adds etcd.");
     static final Code NO_SNAPSHOT = new Code(
             "change-log-no-snapshot",
             Layer.CLUSTER,
@@ -103,6 +103,14 @@ public final class ChangeLogDetector implements Detector {
         return found;
     }
 
+    public static Code codeOf(ChangeLogState.Fault fault) {
+        return switch (fault) {
+            case BEHIND -> BEHIND;
+            case COPY -> NOT_COPIED;
+            case REPLAY_TEST -> NOT_TESTED;
+        };
+    }
+
     private static Finding toFinding(ChangeLogState.Fault fault, String why, ClusterState seen) {
         var log = seen.schedule().changeLog();
         var check = new Cure.ByHand("On my machine, run:", "quorate check");
@@ -126,9 +134,13 @@ public final class ChangeLogDetector implements Detector {
                         .curedBy(check);
             case REPLAY_TEST ->
                 NOT_TESTED
-                        .inCluster("The change log of " + seen.name() + " gets no replay test: " + why + ".")
-                        .meaning("A restore from the log may fail in the same way. " + log.describeProof(seen.at()))
-                        .curedBy(check);
+                        .inCluster("The change log of " + seen.name() + " gets no replay test with a real etcd: " + why
+                                + ".")
+                        .meaning("This does not stop the change log. " + log.describeProof(seen.at()))
+                        .curedBy(new Cure.ByHand(
+                                "If etcd's programs are missing, `drill-with` adds them. To see what the test needs,"
+                                        + " run on my machine:",
+                                "quorate check"));
         };
     }
 

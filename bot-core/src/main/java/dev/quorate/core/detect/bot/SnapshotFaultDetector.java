@@ -38,7 +38,7 @@ public final class SnapshotFaultDetector implements Detector {
     static final Code NOT_TESTED = new Code(
             "snapshot-not-tested",
             Layer.CLUSTER,
-            Severity.WARNING,
+            Severity.NOTE,
             "Snapshots get no restore test.",
             "The test does not finish, often for lack of memory or disk space.",
             "Check memory and disk space on the bot's machine.");
@@ -89,6 +89,15 @@ public final class SnapshotFaultDetector implements Detector {
                 .ifPresent(found::add);
         catalog.latest().flatMap(SnapshotFaultDetector::detectRestoreLockout).ifPresent(found::add);
         return found;
+    }
+
+    public static Code codeOf(SnapshotScheduleState.Fault fault) {
+        return switch (fault) {
+            case LATE -> SNAPSHOT_LATE;
+            case COPY -> NOT_COPIED;
+            case RESTORE_TEST -> NOT_TESTED;
+            case FOLDER -> FOLDER_UNUSABLE;
+        };
     }
 
     private static Finding toFinding(

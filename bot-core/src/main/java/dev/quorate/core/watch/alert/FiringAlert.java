@@ -1,6 +1,6 @@
 package dev.quorate.core.watch.alert;
 
-import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.incident.IncidentTopic;
 import java.time.Instant;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -12,7 +13,6 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.watch.polling.ExpectedDisruption;
-import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import dev.quorate.core.watch.polling.WatchStore;
 import java.io.IOException;

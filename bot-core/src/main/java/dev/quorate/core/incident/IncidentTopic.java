@@ -1,7 +1,8 @@
-package dev.quorate.core.watch.polling;
+package dev.quorate.core.incident;
 
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.ServingMemberDetector;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 
@@ -35,6 +36,11 @@ public record IncidentTopic(String name) {
     /// Whether it says nothing about any cluster.
     public boolean isAboutBot() {
         return equals(BOT_LATE) || equals(PAGING);
+    }
+
+    /// Whether it is one of the bot's own chores. 0.8.0 has opened incidents for them, named after their codes.
+    public boolean isHousekeeping() {
+        return equals(HOST_UNCHECKED) || Code.isHousekeeping(name);
     }
 
     public boolean isAboutSnapshots() {
