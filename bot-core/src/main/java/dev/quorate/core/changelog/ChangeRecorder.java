@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +68,7 @@ public final class ChangeRecorder {
     /// - `lacksSnapshotOf`: whether a member lacks the last write of a snapshot that was taken in this timeline
     /// - `spaceGuard`: throws unless there is room for one more file of `fileBytes`
     public record Surroundings(
-            List<Url> endpoints,
+            Supplier<List<Url>> endpoints,
             WatchOpener etcd,
             Predicate<ClusterId> isExpected,
             BiPredicate<Url, LogTimeline> lacksSnapshotOf,
@@ -183,7 +184,7 @@ public final class ChangeRecorder {
     private void connect() throws IOException {
         tail = tail.isPresent() ? tail : readTail();
         surroundings.spaceGuard().throwIfCanceled();
-        var endpoints = surroundings.endpoints();
+        var endpoints = surroundings.endpoints().get();
         var failure = new IOException("I know no endpoint");
         var withGap = new ArrayList<Url>();
         var others = new ArrayList<Url>();

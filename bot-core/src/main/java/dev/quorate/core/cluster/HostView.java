@@ -41,7 +41,9 @@ public sealed interface HostView {
         /// The bot had too little CPU to meet even a longer deadline, so nothing is known about this host.
         BOT_LATE,
         /// Kubernetes does not tell about this pod, so nothing is known about it.
-        KUBERNETES_API
+        KUBERNETES_API,
+        /// The host has left the cluster, and may be off for good. Its silence hides no member.
+        RETIRED
     }
 
     /// What one observation showed of the host.

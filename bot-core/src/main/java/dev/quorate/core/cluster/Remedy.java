@@ -65,6 +65,12 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
         return byHand(work).thenAskAgain();
     }
 
+    /// Returns the sentence that says how the bot gets to know a host that its configuration does not name.
+    public static String describeAddHost(Address host, ClusterName cluster) {
+        return "On my machine, run `quorate init --add-host " + host + " --name " + cluster
+                + "`, and follow the steps that it prints.";
+    }
+
     public static Remedy ofCommand(BotCommand command) {
         return ofCommand("", command);
     }

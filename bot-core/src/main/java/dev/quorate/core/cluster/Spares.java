@@ -8,8 +8,16 @@ public final class Spares {
 
     private Spares() {}
 
-    /// Returns those that are no member, and have a stopped unit and no data. There are none without a quorum.
+    /// Returns those that are no member, and have a stopped unit and no data. There are none without a quorum. A host
+    /// whose start is locked is none, because people have retired it.
     public static List<Address> in(ClusterState seen) {
+        return withRetired(seen).stream()
+                .filter(host -> seen.unit(host).stream().noneMatch(HostView.UnitFacts::isStartLocked))
+                .toList();
+    }
+
+    /// Also returns the hosts that have left the cluster, and could join it again.
+    public static List<Address> withRetired(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();
         }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -78,7 +79,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                     && !isExplained(
                             finding -> finding.subject() instanceof Subject.Host(var host) && member.isCalled(host))) {
                 down.add(
-                        isOnlyUnasked(member)
+                        isUnasked(member)
                                 ? unaskedFinding(member)
                                 : memberDownFinding(new Address(member.where()), member.endpoint(), why));
             }
@@ -94,20 +95,25 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         return List.copyOf(down);
     }
 
-    private boolean isOnlyUnasked(Member member) {
-        return seen.answeringAs(member.id()).isEmpty()
-                && !seen.asked(member)
-                && ObservedMember.all(seen).stream()
-                        .flatMap(peer -> peer.vitals().latest().stream())
-                        .anyMatch(sample ->
-                                sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0);
+    private boolean isUnasked(Member member) {
+        return member.started() && seen.answeringAs(member.id()).isEmpty() && !seen.asked(member);
     }
 
-    private static Finding unaskedFinding(Member member) {
+    private Finding unaskedFinding(Member member) {
+        var isConnected = ObservedMember.all(seen).stream()
+                .flatMap(peer -> peer.vitals().latest().stream())
+                .anyMatch(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0);
+        var needsHost = seen.hosts().stream().anyMatch(host -> host.unit().isPresent())
+                && seen.host(member.host()).isEmpty()
+                && seen.sharedHostsOf(member.address()).isEmpty();
+        var cure = needsHost
+                ? Remedy.describeAddHost(member.host(), seen.name())
+                : "Add its client URL to the cluster's `endpoints`, and run `quorate reload` on my machine.";
         return DOWN_CAUSE_UNKNOWN
-                .on(member.address(), member.where() + " has no endpoint in my configuration, so I count it as down.")
-                .meaning("Another member is connected to it.")
-                .curedBy(new Cure.ByHand("Correct the cluster's `endpoints`, and run `systemctl reload quorate`."));
+                .on(member.address(), member.where() + " is a member, but it is not in my configuration.")
+                .meaning("I connect only to configured hosts, so I count it as down. "
+                        + (isConnected ? "Another member is connected to it." : "It may well be up."))
+                .curedBy(new Cure.ByHand(cure));
     }
 
     private static Finding closedPortFinding(Address host, Url endpoint, String why) {

@@ -54,6 +54,7 @@ import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.recording.AdviceMemory;
 import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
+import dev.quorate.core.recording.KnownMembersStore;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.ReturnedKeysChecker;
@@ -139,8 +140,17 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var approvers = new ApproverVerifier(people, notifier);
         var planning = new PlanFactory(parts.runbooks());
         revisionTracker = new RevisionTracker(store, recorder.lineages(), clock);
+        var members = new KnownMembersStore(store.outbox(), store.revisions());
+        readers.forEach(members::restore);
         var context = new RunContext(
-                recorder, approvers, store, planning::plannerWithoutReads, clock, shuttingDown::get, revisionTracker);
+                recorder,
+                approvers,
+                store,
+                planning::plannerWithoutReads,
+                clock,
+                shuttingDown::get,
+                revisionTracker,
+                members);
         rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
@@ -154,7 +164,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
-            return OpenRuns.addTo(addHandedOver(returnedKeys.addHistoryAndSave(scheduled, cluster)), recorder);
+            var withPast = addHandedOver(returnedKeys.addHistoryAndSave(scheduled, cluster));
+            return members.follow(OpenRuns.addTo(withPast, recorder), cluster);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);

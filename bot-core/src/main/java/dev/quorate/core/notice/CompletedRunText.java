@@ -11,7 +11,6 @@ import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -19,8 +18,6 @@ import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,7 +54,6 @@ public final class CompletedRunText {
                         + warnOfFullDatabase(verified)
                         + KeyResultText.describeUndo(progress).map(" "::concat).orElse("")
                         + listFollowUps(plan)
-                        + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
                         + (plan.onlyPrepares() ? again : adviseIfMembersAreDown(verified)));
     }
@@ -92,10 +88,7 @@ public final class CompletedRunText {
     static Stream<String> listLastingWork(Plan plan) {
         return Stream.concat(
                         findFollowUps(plan),
-                        Stream.of(
-                                SetAsideDataText.describeStrandedWrites(plan),
-                                adviseEndpointUpdate(plan),
-                                warnBeforeUpgrade(plan)))
+                        Stream.of(SetAsideDataText.describeStrandedWrites(plan), warnBeforeUpgrade(plan)))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
     }
@@ -133,30 +126,5 @@ public final class CompletedRunText {
                                 + " 3.6, ask `check upgrade 3.6`.")
                         .orElse("")
                 : "";
-    }
-
-    /// Asks for an update of `endpoints`: they decide who counts when no member answers, and only a person edits them.
-    private static String adviseEndpointUpdate(Plan plan) {
-        var end = new TreeSet<>(hostsOf(plan.membersAfter(plan.steps().size())));
-        plan.leftToJoin().forEach(host -> end.add(host.value()));
-        // The pods of a StatefulSet stay the same, also if one had no member.
-        return end.equals(hostsOf(plan.start()))
-                        || plan.actions(PodAction.class).findAny().isPresent()
-                ? ""
-                : " The members have changed. Set `endpoints` in my configuration to "
-                        + (usesLocalPort(plan) ? "the ports of these members: " : "these hosts: ")
-                        + String.join(", ", end) + ".";
-    }
-
-    /// Behind published ports, the members' own names do not work as endpoints.
-    private static boolean usesLocalPort(Plan plan) {
-        return plan.actions(Action.SaveSnapshot.class)
-                .anyMatch(save -> save.endpoint().address().isLocal());
-    }
-
-    private static Set<String> hostsOf(Arithmetic members) {
-        return members.seats().stream()
-                .map(seat -> seat.address().value())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

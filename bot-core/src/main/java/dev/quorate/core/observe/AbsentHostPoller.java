@@ -63,7 +63,8 @@ public final class AbsentHostPoller implements ClusterReader {
                 TimeoutPolicy.ENDPOINT_DEADLINE,
                 silences().silentEndpoints,
                 _ -> true);
-        for (var view : seen.endpoints()) {
+        var views = Stream.concat(seen.endpoints().stream(), names().members().lastHidden().stream());
+        for (var view : views.toList()) {
             if (lost.contains(view.endpoint().address()) && isUnanswered(view)) {
                 endpointPolls.computeIfAbsent(view.endpoint(), url -> new Poll<>(url, view, endpointReads));
             }

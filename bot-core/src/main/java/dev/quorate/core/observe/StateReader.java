@@ -24,7 +24,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     private static final int MAX_READS = 4;
 
     ClusterState readAll(List<HostFocus> focus) throws InterruptedException {
-        var asked = cluster.inventory();
+        var asked = cluster.names().renamedInventory();
         var seen = readUntilStable(focus, asked.hosts(), List.of());
         return cluster.names().learnNames(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
                 ? readUntilStable(focus, cluster.inventory().hosts(), List.of())
@@ -139,18 +139,18 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
                     .map(host -> timeouts.startHostRead(host, findFocus(host, focus)))
                     .toList();
             var snapshots = cluster.etcd().listSnapshots();
-            var views =
-                    new ArrayList<>(timeouts.readEndpoints(cluster.inventory().endpoints(), hostReads));
-            views.addAll(
-                    timeouts.readEndpoints(UnlistedEndpoints.fromMemberList(views, cluster.inventory()), hostReads));
+            var configured = cluster.names().renamedInventory();
+            var members = cluster.names().members();
+            var views = new ArrayList<>(timeouts.readEndpoints(members.listToAsk(), hostReads));
+            views.addAll(timeouts.readEndpoints(UnlistedEndpoints.fromMemberList(views, configured), hostReads));
             var hosts = timeouts.awaitHosts(hostReads, views);
-            var unlisted = UnlistedEndpoints.fromHosts(views, hosts, focus, cluster.inventory());
+            var unlisted = UnlistedEndpoints.fromHosts(views, hosts, focus, configured);
             timeouts.readEndpoints(unlisted, hostReads).stream()
                     .filter(EndpointView.Answered.class::isInstance)
                     .forEach(views::add);
-            var seen = new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
+            var seen = new ClusterState(configured.name(), at, views, hosts, snapshots);
             cluster.noteObservation(seen);
-            return seen;
+            return members.learnMembers(seen);
         }
     }
 

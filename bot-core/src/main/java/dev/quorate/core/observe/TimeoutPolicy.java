@@ -39,7 +39,7 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     static final Duration SHORT_DEADLINE = Duration.ofMillis(1500);
 
     private static final Set<HostView.Obstacle> UNREACHABLE_KINDS =
-            Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE);
+            Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE, HostView.Obstacle.RETIRED);
     private static final Set<EndpointView.Silence> DEAD_ENDPOINT_KINDS =
             Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
 

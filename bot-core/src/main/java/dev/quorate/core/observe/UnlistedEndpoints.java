@@ -10,7 +10,7 @@ import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Finds members that are on a configured host but are not a configured endpoint, such as one that a plan added. They
+/// Finds members that are on a configured host but have not been asked, such as one that a plan has just added. They
 /// are queried too. An address that the configuration does not name is never dialed.
 final class UnlistedEndpoints {
     private UnlistedEndpoints() {}
@@ -21,7 +21,7 @@ final class UnlistedEndpoints {
                 .filter(Member::started)
                 .flatMap(member -> member.peerUrls().stream())
                 .map(Url::address);
-        return unlistedOn(hosts, inventory);
+        return unlistedOn(hosts, views, inventory);
     }
 
     /// Without a quorum nobody lists the members. Then a host is asked if a plan works on it, or if etcd runs there.
@@ -33,12 +33,12 @@ final class UnlistedEndpoints {
         var running = hosts.stream()
                 .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
                 .map(HostView::address);
-        return unlistedOn(Stream.concat(focus.stream().map(HostFocus::address), running), inventory);
+        return unlistedOn(Stream.concat(focus.stream().map(HostFocus::address), running), views, inventory);
     }
 
-    private static List<Url> unlistedOn(Stream<Address> hosts, Inventory inventory) {
+    private static List<Url> unlistedOn(Stream<Address> hosts, List<EndpointView> asked, Inventory inventory) {
         return hosts.flatMap(host -> inventory.endpointAt(host).stream())
-                .filter(url -> !inventory.endpoints().contains(url))
+                .filter(url -> asked.stream().map(EndpointView::endpoint).noneMatch(url::equals))
                 .distinct()
                 .sorted()
                 .toList();

@@ -81,6 +81,16 @@ public record Inventory(
                 : Optional.empty();
     }
 
+    /// Whether the configuration lets the bot connect to this endpoint.
+    public boolean allows(Url endpoint) {
+        return endpoints.contains(endpoint) || endpointAt(endpoint.address()).equals(Optional.of(endpoint));
+    }
+
+    /// Returns the same hosts, with the members at these endpoints.
+    public Inventory withEndpoints(List<Url> members) {
+        return new Inventory(name, members, List.copyOf(hosts()), rooms, id, manager, renewalCommand, isStatefulSet);
+    }
+
     /// Returns how messages name the hosts of these clusters.
     public static PodNames podNamesOf(Stream<Inventory> clusters) {
         return PodNames.of(clusters.filter(Inventory::isStatefulSet).flatMap(cluster -> cluster.hosts().stream()));

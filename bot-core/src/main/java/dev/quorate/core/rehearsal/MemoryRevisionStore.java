@@ -12,6 +12,7 @@ final class MemoryRevisionStore implements RevisionStore {
     private final Map<ClusterName, Sighting> lastSightings = new ConcurrentHashMap<>();
     private final Map<ClusterName, Sighting> highestSightings = new ConcurrentHashMap<>();
     private final Map<ClusterName, String> marks = new ConcurrentHashMap<>();
+    private final Map<ClusterName, String> members = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Sighting> last(ClusterName cluster) {
@@ -37,5 +38,15 @@ final class MemoryRevisionStore implements RevisionStore {
     @Override
     public void saveMark(ClusterName cluster, String text) {
         marks.put(cluster, text);
+    }
+
+    @Override
+    public Optional<String> members(ClusterName cluster) {
+        return Optional.ofNullable(members.get(cluster));
+    }
+
+    @Override
+    public void saveMembers(ClusterName cluster, String text) {
+        members.put(cluster, text);
     }
 }

@@ -43,6 +43,7 @@ final class PlanRunner {
     private final HaltHandler haltHandler;
     private final ApproverVerifier approvers;
     private final ClusterReader cluster;
+    private final RunContext context;
     private final BooleanSupplier isShuttingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
     private long approvedSequence;
@@ -57,6 +58,7 @@ final class PlanRunner {
         this.permit = permit;
         this.run = run;
         this.cluster = cluster;
+        this.context = context;
         recorder = context.recorder();
         approvers = context.approvers();
         clock = context.clock();
@@ -220,8 +222,15 @@ final class PlanRunner {
     }
 
     private StepOutcome closeRun(RunState state, String summary) {
+        stepRunner.lastObservation().ifPresent(this::followMembers);
         recorder.append(run, new RunEvent.Closed(state, summary));
         return new StepOutcome.AtRest();
+    }
+
+    /// Without the watch, the next observation may be that of an outage, which has no member list.
+    private void followMembers(ClusterState seen) {
+        var withPast = context.revisionTracker().addClusterHistory(seen, cluster.inventory());
+        var _ = context.members().follow(withPast, cluster);
     }
 
     private void parkForShutdown() {

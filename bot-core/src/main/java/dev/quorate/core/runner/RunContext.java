@@ -4,6 +4,7 @@ import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.recording.KnownMembersStore;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
 import java.util.function.BooleanSupplier;
@@ -17,4 +18,5 @@ public record RunContext(
         Function<Inventory, Planner> planners,
         Clock clock,
         BooleanSupplier goingDown,
-        RevisionTracker revisionTracker) {}
+        RevisionTracker revisionTracker,
+        KnownMembersStore members) {}

@@ -346,6 +346,10 @@ final class RunObserver implements AutoCloseable {
         return seen;
     }
 
+    Optional<ClusterState> latest() {
+        return latest;
+    }
+
     @Override
     public void close() {
         absent.stopPolling();

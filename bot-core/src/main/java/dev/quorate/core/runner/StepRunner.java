@@ -380,6 +380,10 @@ public final class StepRunner implements AutoCloseable {
         return new DependentUnitRestorer(progress, mayAct, run.recorder(), observer, executor, clock).restore();
     }
 
+    Optional<ClusterState> lastObservation() {
+        return observer.latest();
+    }
+
     @Override
     public void close() {
         observer.close();

@@ -69,7 +69,7 @@ final class ChangeLogIndex {
         var source = snapshots.ports().source();
         recorder = new ChangeRecorder(
                 new ChangeRecorder.Surroundings(
-                        source.endpoints(),
+                        source::endpoints,
                         source::openChangeWatch,
                         id -> snapshots.lineage().accepts(id),
                         this::lacksSnapshotOf,

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,15 +42,16 @@ public final class SnapshotSource {
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final SnapshotReader etcd;
-    private final List<Url> endpoints;
+    private final Supplier<List<Url>> members;
 
-    public SnapshotSource(SnapshotReader etcd, List<Url> endpoints) {
+    /// `members` gives the endpoints of the present members.
+    public SnapshotSource(SnapshotReader etcd, Supplier<List<Url>> members) {
         this.etcd = etcd;
-        this.endpoints = List.copyOf(endpoints);
+        this.members = members;
     }
 
     List<EndpointView.Answered> readEndpoints() {
-        return endpoints.stream()
+        return endpoints().stream()
                 .map(endpoint -> etcd.observe(endpoint, READ_TIMEOUT))
                 .flatMap(view -> view instanceof EndpointView.Answered answered ? Stream.of(answered) : Stream.empty())
                 .toList();
@@ -63,6 +65,7 @@ public final class SnapshotSource {
 
     /// Asks one member, and in the next turn another.
     Optional<Metrics> readMetrics(int turn) {
+        var endpoints = endpoints();
         var endpoint = endpoints.get(Math.floorMod(turn, endpoints.size()));
         return etcd.readVitals(endpoint, Set.of(Vitals.Part.METRICS), READ_TIMEOUT)
                 .latest();
@@ -93,7 +96,7 @@ public final class SnapshotSource {
     }
 
     List<Url> endpoints() {
-        return endpoints;
+        return members.get();
     }
 
     ChangeWatch openChangeWatch(Url endpoint) throws IOException {
@@ -111,7 +114,7 @@ public final class SnapshotSource {
     /// Asks all members at once, because a person waits, also while none answers.
     private Optional<EndpointView.Answered> findServingFollower() {
         try {
-            return BatchRunner.mapAllInParallel(endpoints, endpoint -> etcd.observe(endpoint, READ_TIMEOUT)).stream()
+            return BatchRunner.mapAllInParallel(endpoints(), endpoint -> etcd.observe(endpoint, READ_TIMEOUT)).stream()
                     .flatMap(view -> view instanceof EndpointView.Answered one ? Stream.of(one) : Stream.empty())
                     .filter(EndpointView.Answered::isServing)
                     .min(Comparator.comparing(view ->

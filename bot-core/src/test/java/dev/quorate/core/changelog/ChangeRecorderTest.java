@@ -136,7 +136,7 @@ final class ChangeRecorderTest {
         };
         return new ChangeRecorder(
                 new ChangeRecorder.Surroundings(
-                        endpoints,
+                        () -> endpoints,
                         url -> new FakeWatch(members.get(url.port() - 1)),
                         CLUSTER::equals,
                         (_, _) -> false,

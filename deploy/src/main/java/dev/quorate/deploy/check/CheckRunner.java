@@ -144,8 +144,10 @@ public final class CheckRunner {
                 parts.add(new RunningCheck("pod " + host, executor.submit(() -> pods.run(host, deadline))));
                 continue;
             }
-            var access = executor.submit(
-                    () -> List.of(hosts.run(connected.hosts().observe(host, Optional.empty(), deadline))));
+            var access = executor.submit(() -> {
+                var view = connected.hosts().observe(host, Optional.empty(), deadline);
+                return List.of(hosts.run(view, connected.members().isRetired(host)));
+            });
             parts.add(new RunningCheck("host " + host, access));
         }
         return parts;

@@ -13,11 +13,13 @@ import dev.quorate.core.cluster.HostView.Unreached;
 /// Says whether the bot can log in on a host and control etcd there. [ClusterWarnings] has the faults of the host.
 record HostAccessCheck(ClusterName cluster) {
 
-    CheckLine run(HostView view) {
+    CheckLine run(HostView view, boolean isRetired) {
         var name = "host " + view.address() + " of " + cluster;
         return switch (view) {
             case Unreached(_, _, var obstacle, var why, _)
             when obstacle == HostView.Obstacle.NOT_CONFIGURED -> CheckLine.ok(name + ": not checked, because " + why);
+            case Unreached(_, _, _, var why, _)
+            when isRetired -> CheckLine.ok(name + ": it has left the cluster, and I cannot reach it: " + why);
             case Unreached(_, _, _, var why, var instead) -> CheckLine.fail(name + ": " + why, instead);
             case Reached(_, var evidence, var facts) ->
                 describeOwner(name, facts, evidence.took().toMillis());

@@ -125,7 +125,7 @@ final class RehearsalBot implements AutoCloseable {
         var ports = new SnapshotPorts(
                 NAME,
                 Optional.empty(),
-                new SnapshotSource(cluster, cluster.inventory(List.of(ROOM)).endpoints()),
+                new SnapshotSource(cluster, cluster.inventory(List.of(ROOM))::endpoints),
                 new SnapshotDirectory(folder),
                 new LocalRestoreTester(folder, new EtcdPrograms(List.of()), clock),
                 Optional.empty());

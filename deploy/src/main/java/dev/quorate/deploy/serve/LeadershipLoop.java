@@ -184,6 +184,9 @@ public final class LeadershipLoop {
 
     private void standBy(LeaderElection election) {
         web.processHealth().markStandby();
+        if (!election.isStoreUnreachable()) {
+            storeless.copyMembers(election.standbyStore().outbox());
+        }
         Optional.ofNullable(standbyListener.get())
                 .filter(_ -> election.isStoreUnreachable())
                 .map(StandbyListener::consoles)

@@ -46,7 +46,7 @@ final class SnapshotThread implements AutoCloseable {
         var snapshots = new ArrayList<SnapshotPorts>();
         try {
             for (var at = 0; at < clusters.size(); at++) {
-                snapshots.add(wirings.get(at).createPorts(clusters.get(at).etcd()));
+                snapshots.add(wirings.get(at).createPorts(clusters.get(at)));
             }
         } catch (IOException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);

@@ -13,6 +13,9 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.port.store.RevisionStore;
+import dev.quorate.core.recording.KnownMembersStore;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.runner.ClusterPorts;
@@ -25,6 +28,7 @@ import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.runbooks.Runbooks;
+import dev.quorate.store.file.RevisionFiles;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,12 +53,16 @@ final class StorelessWatch implements AutoCloseable {
     /// Longer than any lease. After this time another bot has led, and has its own incidents.
     private static final Duration HANDOVER_WINDOW = Duration.ofMinutes(6);
 
+    private static final Duration MEMBERS_INTERVAL = Duration.ofSeconds(30);
+
     private final Configuration configuration;
+    private final RevisionStore folder;
     private final ClusterConnector clusterConnector;
     private final Clock clock;
     private final Deque<AutoCloseable> openResources = new ArrayDeque<>();
     private Map<ClusterName, QuietPeriods.Ends> quietUntil = Map.of();
     private IncidentRecord incidents = IncidentRecord.NONE;
+    private Duration membersDueAt = Duration.ZERO;
     private Duration closedAt = Duration.ZERO;
     private boolean isRunning;
 
@@ -62,6 +70,18 @@ final class StorelessWatch implements AutoCloseable {
         this.configuration = configuration;
         this.clusterConnector = clusterConnector;
         this.clock = clock;
+        folder = RevisionFiles.inFolder(configuration.store().folder());
+    }
+
+    /// Copies the members that the leader has seen into this bot's folder, from time to time.
+    synchronized void copyMembers(Outbox database) {
+        if (clock.elapsed().compareTo(membersDueAt) >= 0) {
+            membersDueAt = clock.elapsed().plus(MEMBERS_INTERVAL);
+            var members = new KnownMembersStore(database, folder);
+            for (var cluster : configuration.inventories()) {
+                var _ = members.copyToFolder(cluster.name());
+            }
+        }
     }
 
     /// Keeps the periods that people set with `quiet` while this bot was the leader.
@@ -97,6 +117,9 @@ final class StorelessWatch implements AutoCloseable {
     private void startWatching(List<ChatPort.Live> consoles) throws ConnectionBlocked {
         var store = new MemoryAuditRecord().toStore();
         incidents = store.incidents();
+        for (var cluster : configuration.inventories()) {
+            folder.members(cluster.name()).ifPresent(text -> store.revisions().saveMembers(cluster.name(), text));
+        }
         var paging = new PagingWiring(configuration.paging());
         openResources.push(paging);
         quietUntil.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::setAll);

@@ -1,11 +1,13 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.store.file.RevisionFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,9 @@ public final class ClusterConnections implements AutoCloseable {
         open.add(ports);
         var complete = kubernetes.map(pods -> pods.addEndpoints(cluster)).orElse(cluster);
         kubernetes.ifPresent(ClusterConnections::logIn);
-        return ports.toCluster(complete.inventory());
+        var inventory = complete.inventory();
+        var members = KnownMembers.parse(RevisionFiles.inFolder(wiring.folder()).members(inventory.name()), inventory);
+        return new ConnectedCluster(inventory, members, ports.etcd(), ports.hosts());
     }
 
     /// A failure does not end the command, because each observation reports it.

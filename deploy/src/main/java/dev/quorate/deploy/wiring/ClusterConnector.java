@@ -46,7 +46,7 @@ public interface ClusterConnector {
         }
 
         public ConnectedCluster toCluster(Inventory inventory) {
-            return new ConnectedCluster(inventory, etcd, hosts);
+            return ConnectedCluster.of(inventory, etcd, hosts);
         }
 
         @Override

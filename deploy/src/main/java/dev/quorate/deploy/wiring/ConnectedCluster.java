@@ -6,6 +6,7 @@ import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.RefusingMajority;
+import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.DnsResolver;
@@ -16,15 +17,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A cluster and the connections that read it, under its configured names.
-public record ConnectedCluster(Inventory inventory, SnapshotReader etcd, HostReader hosts) {
+/// A cluster and the connections that read it, under its configured names. `members` are where a bot last saw them.
+public record ConnectedCluster(Inventory inventory, KnownMembers members, SnapshotReader etcd, HostReader hosts) {
     private static final Duration POD_WARM_UP_DEADLINE = Duration.ofSeconds(8);
     private static final Duration QUICK_WARM_UP_DEADLINE = Duration.ofMillis(1200);
 
-    /// Reads each endpoint once, under its configured name.
+    /// For a cluster that no bot has watched.
+    public static ConnectedCluster of(Inventory inventory, SnapshotReader etcd, HostReader hosts) {
+        return new ConnectedCluster(inventory, KnownMembers.atStart(inventory), etcd, hosts);
+    }
+
+    /// Reads each member's endpoint once, under its configured name.
     public ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
         return new Observer(clock)
-                .observe(new ReadOnlyCluster(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
+                .observe(
+                        withMembers(new ReadOnlyCluster(inventory, etcd, hosts)), new Purpose.ConnectionTest(deadline));
     }
 
     /// Reads the pods, and then each endpoint. A process's first port-forward and TLS handshake are slow, and must
@@ -48,6 +55,11 @@ public record ConnectedCluster(Inventory inventory, SnapshotReader etcd, HostRea
 
     /// The cluster under its members' names, as the engine observes it.
     public ReadOnlyCluster toPorts(DnsResolver resolver) {
-        return ReadOnlyCluster.of(inventory, etcd, hosts, resolver);
+        return withMembers(ReadOnlyCluster.of(inventory, etcd, hosts, resolver));
+    }
+
+    private ReadOnlyCluster withMembers(ReadOnlyCluster cluster) {
+        cluster.names().members().restore(members);
+        return cluster;
     }
 }

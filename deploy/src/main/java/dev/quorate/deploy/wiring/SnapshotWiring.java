@@ -2,9 +2,9 @@ package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
-import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.deploy.config.ClusterSettings;
@@ -39,7 +39,7 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
     }
 
-    public SnapshotPorts createPorts(SnapshotReader etcd) throws IOException {
+    public SnapshotPorts createPorts(ReadOnlyCluster reader) throws IOException {
         var tester = new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock);
         var changes = snapshotFolder(store, cluster).resolve(CHANGES_FOLDER);
         var hasChangeLog = cluster.snapshots()
@@ -56,7 +56,7 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         return new SnapshotPorts(
                 cluster.inventory().name(),
                 cluster.snapshots().map(SnapshotSettings::schedule),
-                new SnapshotSource(etcd, cluster.inventory().endpoints()),
+                new SnapshotSource(reader.etcd(), () -> reader.inventory().endpoints()),
                 new SnapshotDirectory(snapshotFolder(store, cluster)),
                 tester,
                 createOffSiteStorage().map(OffSiteStorage.class::cast),

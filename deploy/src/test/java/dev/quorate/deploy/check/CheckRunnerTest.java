@@ -230,7 +230,7 @@ final class CheckRunnerTest {
                 List.of(),
                 List.of("console:ops"),
                 Optional.of(new ClusterId(0xfeed)));
-        var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
+        var connected = ConnectedCluster.of(inventory, seen.etcd(), seen.hosts());
         assertThat(new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
                         .run(_ -> {}, Optional.empty()).stream().map(CheckLine::format))
                 .contains(
@@ -395,7 +395,7 @@ final class CheckRunnerTest {
     }
 
     private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {
-        var connected = new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
+        var connected = ConnectedCluster.of(cluster.inventory(List.of("console:ops")), cluster, cluster);
         return new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
                 .run(_ -> {}, Optional.empty());
     }

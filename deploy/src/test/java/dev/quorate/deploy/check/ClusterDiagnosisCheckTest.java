@@ -78,7 +78,7 @@ final class ClusterDiagnosisCheckTest {
     private List<String> lines(String name, Optional<Distribution> manager) throws InterruptedException {
         var own = cluster.inventory(List.of());
         var inventory = new Inventory(new ClusterName(name), own.endpoints(), List.of(), List.of(), own.id(), manager);
-        return diagnosisCheck.run(new ConnectedCluster(inventory, cluster, new Hosts())).stream()
+        return diagnosisCheck.run(ConnectedCluster.of(inventory, cluster, new Hosts())).stream()
                 .map(CheckLine::format)
                 .toList();
     }
@@ -164,7 +164,7 @@ final class ClusterDiagnosisCheckTest {
 
     /// The lines of the whole check that are about the cluster and not ok, apart from the missing snapshot.
     private List<CheckLine> checkAll(Inventory inventory) throws InterruptedException {
-        var connected = new ConnectedCluster(inventory, cluster, new Hosts());
+        var connected = ConnectedCluster.of(inventory, cluster, new Hosts());
         return new CheckRunner(configuration, List.of(connected), Await.DEADLINE, clock)
                 .run(_ -> {}, Optional.of(diagnosisCheck));
     }

@@ -70,7 +70,7 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     ConnectedCluster watch() {
-        return new ConnectedCluster(
+        return ConnectedCluster.of(
                 new Inventory(new ClusterName("prod-eu"), order, List.of(), List.of("console:ops")), this, this);
     }
 

@@ -63,7 +63,7 @@ final class CheckRebootCommandTest {
     };
 
     private static ConnectedCluster connect(SimulatedCluster cluster) {
-        return new ConnectedCluster(cluster.inventory(List.of()), cluster, cluster);
+        return ConnectedCluster.of(cluster.inventory(List.of()), cluster, cluster);
     }
 
     private CheckRebootCommand parse(String words) {
@@ -148,7 +148,7 @@ final class CheckRebootCommandTest {
 
     @Test
     void without_ssh_a_yes_must_be_asked_for_and_still_needs_the_quorum() throws Exception {
-        clusters = List.of(new ConnectedCluster(cluster.inventory(List.of()), cluster, new HostsWithoutSsh(clock)));
+        clusters = List.of(ConnectedCluster.of(cluster.inventory(List.of()), cluster, new HostsWithoutSsh(clock)));
         assertThat(ask("10.0.1.2 --json")).isEqualTo(1);
         assertThat(codes(true)).containsExactly("host-not-inspected");
         assertThat(ask("10.0.1.2 --allow-unchecked")).isZero();

@@ -45,7 +45,7 @@ final class OwnRenderingTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:42Z"));
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final ConnectedCluster connected =
-            new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
+            ConnectedCluster.of(cluster.inventory(List.of("console:ops")), cluster, cluster);
 
     private ClusterState observe() throws InterruptedException {
         return connected.testEndpoints(clock, Duration.ofSeconds(5));

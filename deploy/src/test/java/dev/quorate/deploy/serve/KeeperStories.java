@@ -91,7 +91,7 @@ abstract class KeeperStories {
                         PROD,
                         Optional.of(new SnapshotSchedule(
                                 Duration.ofHours(6), RetentionPolicy.keepLast(2), Optional.empty())),
-                        new SnapshotSource(port, List.of(etcd.url())),
+                        new SnapshotSource(port, () -> List.of(etcd.url())),
                         withDisk(folder),
                         new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock),
                         Optional.of(

@@ -88,7 +88,7 @@ final class LoggingBot implements AutoCloseable {
         var ports = new SnapshotPorts(
                 PROD,
                 Optional.of(new SnapshotSchedule(every, RetentionPolicy.keepLast(keep), Optional.of(settings))),
-                new SnapshotSource(etcd, endpoints),
+                new SnapshotSource(etcd, () -> endpoints),
                 new SnapshotDirectory(store),
                 tester,
                 Optional.of(new EncryptedStorage(storage.apply("prod"), keys)),

@@ -43,7 +43,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
+/// What is left of a cluster without quorum. Its members are assumed to be on the hosts where they were last seen
 /// and on those that hold one of its logs. A member list says which of them vote, where one is known.
 public final class ClusterWithoutQuorum {
 
@@ -55,8 +55,16 @@ public final class ClusterWithoutQuorum {
     private final Survey survey;
     private final List<SurvivingMember> survivors;
 
+    /// Whether a host that is no member joins, because it has the backup that the cluster is rebuilt from.
+    private final boolean takesBackupHost;
+
     public ClusterWithoutQuorum(ClusterState seen) {
+        this(seen, false);
+    }
+
+    ClusterWithoutQuorum(ClusterState seen, boolean takesBackupHost) {
         this.seen = seen;
+        this.takesBackupHost = takesBackupHost;
         survey = Survey.of(seen);
         hostsWithWal = findHostsWithWal();
         survivors = hasSplitBrain()
@@ -83,6 +91,9 @@ public final class ClusterWithoutQuorum {
                 .filter(address -> !isProxy(address) && !hasLeftCluster(address))
                 .forEach(hosts::add);
         hostsWithWal().forEach(survivor -> hosts.add(survivor.address()));
+        if (takesBackupHost) {
+            seen.addresses().stream().filter(survey::offersBackupOn).forEach(hosts::add);
+        }
         return List.copyOf(hosts);
     }
 
@@ -107,7 +118,7 @@ public final class ClusterWithoutQuorum {
     }
 
     /// Checks for the state that `remove member` leaves: the log is set aside, and etcd does not start at boot. Such a
-    /// host's endpoint may stay in the configuration for a long time. A restore that was cut off leaves the same.
+    /// host has an endpoint until a quorum has been seen without it. A restore that was cut off leaves the same.
     private boolean hasLeftCluster(Address address) {
         return !seen.lineage().heldDown().contains(address)
                 && seen.unit(address)
@@ -141,7 +152,7 @@ public final class ClusterWithoutQuorum {
                 .map(seen::nameOf)
                 .filter(this::hasLeftCluster)
                 .map(address -> address + " has left the cluster: its data was moved aside, and etcd is disabled there."
-                        + " I do not change that host. Remove it from `endpoints` in my configuration.")
+                        + " I do not change that host.")
                 .toList();
     }
 
@@ -241,11 +252,12 @@ public final class ClusterWithoutQuorum {
                 .toList();
     }
 
-    /// Returns the unreachable hosts. Any of them may run a member, because an added member need not be an endpoint.
+    /// Returns the unreachable hosts. Any that has not retired may run a member which was added unseen.
     List<HostView.Unreached> unreachedHosts() {
         return seen.hosts().stream()
                 .flatMap(host ->
                         host instanceof HostView.Unreached gone ? Stream.of(gone) : asUnreachedPod(host).stream())
+                .filter(gone -> gone.obstacle() != HostView.Obstacle.RETIRED)
                 .toList();
     }
 

@@ -60,7 +60,7 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Planned planByHealth(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to recover " + ask.cluster() + ".");
-        var cluster = new ClusterWithoutQuorum(seen);
+        var cluster = new ClusterWithoutQuorum(seen, BackupRecovery.isAskedFor(ask));
         var hasBackups = BackupRecovery.isAskedFor(ask) && !seen.aside().isEmpty();
         if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain() || hasBackups) {
             return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));

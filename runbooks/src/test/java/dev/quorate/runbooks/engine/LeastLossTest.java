@@ -3,17 +3,12 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
-import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,23 +54,11 @@ class LeastLossTest {
             IntStream.rangeClosed(1, 3).forEach(bot.cluster::wipeMemberData);
 
             var answer = bot.answer("alice", "diagnose");
-            assertThat(answer)
-                    .containsSubsequence("Add it to the cluster's `endpoints`", "recover cluster from 10.0.1.4 backup");
+            assertThat(answer).containsSubsequence("10.0.1.4 is no member now", "recover cluster from 10.0.1.4 backup");
 
-            bot.entries = ports -> List.of(
-                    withEndpoint(ports, Url.parse("http://10.0.1.4:2379").orElseThrow()));
-            bot.dieAndReturn();
             bot.runs(answer.lines().toList().getLast().strip());
             assertThat(bot.awaits(RunState.DONE).text()).contains("4 of 4 members up", "hold the same data");
         }
-    }
-
-    private static TestCluster withEndpoint(TestCluster ports, Url endpoint) {
-        var old = ports.inventory();
-        var endpoints =
-                Stream.concat(old.endpoints().stream(), Stream.of(endpoint)).toList();
-        return new TestCluster(
-                new Inventory(old.name(), endpoints, List.of(), old.rooms()), ports.etcd(), ports.hosts());
     }
 
     @ParameterizedTest

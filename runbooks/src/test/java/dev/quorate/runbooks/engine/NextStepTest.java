@@ -44,19 +44,17 @@ class NextStepTest {
     }
 
     @Test
-    void a_member_that_was_removed_on_purpose_is_a_note_that_says_how_it_returns() throws InterruptedException {
-        try (var bot = new TestBot(4)) {
-            follows(bot, "remove member 10.0.1.4");
+    void a_removal_that_leaves_two_members_has_a_note_that_says_how_the_third_returns() throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            follows(bot, "remove member 10.0.1.3");
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer)
-                    .startsWith("prod-eu is healthy")
-                    .contains("10.0.1.4 is in my configuration, but no longer");
+            assertThat(answer).contains("Losing either one stops the cluster.");
             var add = answer.lines().map(String::strip).filter(line -> line.startsWith("add member"));
             assertThat(follows(bot, add.findFirst().orElseThrow()))
                     .startsWith("done: ")
-                    .contains("4 of 4 members");
+                    .contains("3 of 3 members");
         }
     }
 

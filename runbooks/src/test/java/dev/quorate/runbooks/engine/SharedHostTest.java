@@ -228,8 +228,7 @@ final class SharedHostTest {
 
         assertThat(listNames(seen)).containsExactly("etcd1", "etcd2", "127.0.0.1:32379");
         assertThat(scene.clear().downVoters()).hasSize(1).noneMatch(seen::asked);
-        assertThat(listSummaries(seen))
-                .containsExactly("etcd4 has no endpoint in my configuration, so I count it as down.");
+        assertThat(listSummaries(seen)).containsExactly("etcd4 is a member, but it is not in my configuration.");
     }
 
     @Test

@@ -166,6 +166,16 @@ class MemoryStage implements Stage {
 
         @Override
         public void saveMark(ClusterName cluster, String text) {}
+
+        @Override
+        public Optional<String> members(ClusterName cluster) {
+            return store.members(cluster);
+        }
+
+        @Override
+        public void saveMembers(ClusterName cluster, String text) {
+            store.saveMembers(cluster, text);
+        }
     }
 
     /// Runs when the bot posts a line.

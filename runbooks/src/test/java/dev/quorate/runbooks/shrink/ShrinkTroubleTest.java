@@ -23,21 +23,6 @@ class ShrinkTroubleTest {
         return bot.kinds().replace("MoveLeader", "").strip();
     }
 
-    /// A host that is still an endpoint is assumed to hold a member when no member can be asked.
-    @Test
-    void who_removes_a_member_is_told_which_endpoints_are_left_and_who_replaces_one_is_not()
-            throws InterruptedException {
-        try (var bot = following(5)) {
-            bot.runs(ASK);
-            assertThat(bot.outcome().text())
-                    .contains("`endpoints` in my configuration to these hosts: 10.0.1.1, 10.0.1.3,");
-            bot.cluster.wipeMemberData(3);
-            var told = bot.told();
-            bot.runs("replace member 10.0.1.3");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").doesNotContain("`endpoints`");
-        }
-    }
-
     @Test
     void another_voter_that_dies_before_the_removal_makes_the_plan_void() throws InterruptedException {
         try (var bot = following(5)) {

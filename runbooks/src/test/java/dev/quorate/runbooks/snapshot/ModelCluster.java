@@ -74,7 +74,7 @@ public final class ModelCluster implements EtcdPort, ForwardingEtcdReader, Simul
         return new SnapshotPorts(
                 inventory.name(),
                 Optional.of(schedule),
-                new SnapshotSource(this, inventory.endpoints()),
+                new SnapshotSource(this, inventory::endpoints),
                 folder,
                 programs,
                 Optional.empty(),

@@ -80,7 +80,7 @@ final class RecordingBot implements AutoCloseable {
                 new ChangeLogFolder(etcd.folder.path().resolve("fetched")),
                 programs,
                 Optional.of(logCopies));
-        var source = new SnapshotSource(etcd, CountingCluster.ENDPOINTS);
+        var source = new SnapshotSource(etcd, () -> CountingCluster.ENDPOINTS);
         scheduler = new SnapshotScheduler(
                 List.of(new SnapshotPorts(
                         Scene.NAME,

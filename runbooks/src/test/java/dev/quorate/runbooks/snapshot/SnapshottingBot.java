@@ -66,7 +66,7 @@ final class SnapshottingBot {
                 List.of(new SnapshotPorts(
                         Scene.NAME,
                         Optional.of(new SnapshotSchedule(EVERY, keep, Optional.empty())),
-                        new SnapshotSource(cluster, CountingCluster.ENDPOINTS),
+                        new SnapshotSource(cluster, () -> CountingCluster.ENDPOINTS),
                         cluster.folder,
                         cluster,
                         Optional.of(place))),

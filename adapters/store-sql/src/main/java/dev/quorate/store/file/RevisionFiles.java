@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
-/// the highest revision once a lower one has replaced it, and a third the mark of its history.
+/// the highest revision once a lower one has replaced it, a third the mark of its history, and a fourth its members.
 public final class RevisionFiles implements RevisionStore {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionFiles.class);
     private static final Pattern LINE_FORMAT =
@@ -74,6 +74,16 @@ public final class RevisionFiles implements RevisionStore {
         write(cluster, markFile(cluster), text);
     }
 
+    @Override
+    public Optional<String> members(ClusterName cluster) {
+        return readText(membersFile(cluster));
+    }
+
+    @Override
+    public void saveMembers(ClusterName cluster, String text) {
+        write(cluster, membersFile(cluster), text);
+    }
+
     private Optional<Sighting> read(Path file) {
         return readText(file).flatMap(RevisionFiles::parseLine);
     }
@@ -93,7 +103,7 @@ public final class RevisionFiles implements RevisionStore {
 
     /// Replaces the file atomically, even across a power cut.
     private void write(ClusterName cluster, Path file, String text) {
-        var next = folder.resolve(cluster + ".next");
+        var next = folder.resolve(file.getFileName() + ".next");
         try {
             PrivateFiles.makeDirectory(folder);
             PrivateFiles.createIfMissing(next);
@@ -108,7 +118,7 @@ public final class RevisionFiles implements RevisionStore {
             unwritten.remove(file);
         } catch (IOException e) {
             if (unwritten.put(file, text) == null) {
-                LOG.warn("cannot save the newest revision of {} in {}", cluster, folder, e);
+                LOG.warn("cannot save what I have seen of {} in {}", cluster, file, e);
             }
         }
     }
@@ -119,6 +129,10 @@ public final class RevisionFiles implements RevisionStore {
 
     private Path markFile(ClusterName cluster) {
         return folder.resolve(cluster + ".mark");
+    }
+
+    private Path membersFile(ClusterName cluster) {
+        return folder.resolve(cluster + ".members");
     }
 
     private Path highestFile(ClusterName cluster) {

@@ -160,7 +160,11 @@ public final class BotNetworkDetector implements Detector {
                         .allMatch(member -> member.vitals().clientPort() instanceof Contact.Unreachable
                                 || (member.isSilent(EndpointView.Silence.TIMEOUT)
                                         && member.vitals().clientPort() instanceof Contact.Untried));
-        var away = Set.of(HostView.Obstacle.UNREACHABLE, HostView.Obstacle.TIMEOUT, HostView.Obstacle.NOT_CONFIGURED);
+        var away = Set.of(
+                HostView.Obstacle.UNREACHABLE,
+                HostView.Obstacle.TIMEOUT,
+                HostView.Obstacle.NOT_CONFIGURED,
+                HostView.Obstacle.RETIRED);
         var noHost = seen.hosts().stream()
                 .allMatch(host -> host instanceof HostView.Unreached unreached && away.contains(unreached.obstacle()));
         if (!noEndpoint || !noHost) {

@@ -257,14 +257,8 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                         : ", which is newer than any member or snapshot.");
         var recovery = commands().recover(aside);
         var loss = " Writes that are not in it will be lost.";
-        if (!seen().isRetired(host)) {
-            return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it." + loss, recovery));
-        }
-        return List.of(
-                new Cure.ByHand(why + " " + host
-                        + " is not a member, so I would ignore its data. Add it to the cluster's `endpoints`"
-                        + " in my configuration, and run `systemctl reload quorate` on my host."),
-                RebuildCommands.offer("Then rebuild the cluster from that backup." + loss, recovery));
+        var joins = seen().isRetired(host) ? " " + host + " is no member now, and becomes one." : "";
+        return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it." + joins + loss, recovery));
     }
 
     private List<Cure> adviseSalvage() {

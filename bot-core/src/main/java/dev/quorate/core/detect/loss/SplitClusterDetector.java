@@ -121,8 +121,8 @@ public final class SplitClusterDetector implements Detector {
                 .map(host -> new StopAdvice(host, seen)
                         .cure("Stop etcd on " + host + ", and keep it stopped. That deletes nothing."))
                 .toList();
-        var elsewhere = new Cure.ByHand(
-                "Take " + hosts + " out of `endpoints` in my configuration, and run `systemctl reload quorate`.");
+        var elsewhere = new Cure.ByHand("Take " + hosts
+                + " out of `endpoints` and `hosts` in my configuration, and run `systemctl reload quorate`.");
         var cause = stray.wereRetired()
                 ? "A plan has taken " + hosts + " out of the cluster, and something has started etcd there again. "
                 : "";

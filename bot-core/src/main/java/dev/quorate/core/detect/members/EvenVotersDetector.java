@@ -48,11 +48,17 @@ public final class EvenVotersDetector implements Detector {
                         + " members it tolerates no more failures than with " + (voters - 1) + ".")
                 .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                 .meaning(risk)
-                .curedBy(KubernetesAccessDetector.isStatefulSet(seen) ? List.of() : List.of(adviseAdding(seen))));
+                .curedBy(
+                        KubernetesAccessDetector.isStatefulSet(seen)
+                                ? List.of()
+                                : List.of(adviseAdding(seen, voters))));
     }
 
-    private static Cure adviseAdding(ClusterState seen) {
-        for (var host : Spares.in(seen)) {
+    /// Two members tolerate no failure, and a removal may have been only a step of a repair. So there a host that has
+    /// left is better than none.
+    private static Cure adviseAdding(ClusterState seen, int voters) {
+        var spares = Spares.in(seen);
+        for (var host : spares.isEmpty() && voters == 2 ? Spares.withRetired(seen) : spares) {
             var name = seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid);
             if (name.isPresent()) {
                 return new Cure.Command("Add one more member:", BotCommand.add(name.get(), host));

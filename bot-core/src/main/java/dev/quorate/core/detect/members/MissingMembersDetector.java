@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Spares;
@@ -20,8 +19,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no
-/// members.
+/// Hosts that should be members are none: a plan has left them out half way, or most members are gone at once.
 public final class MissingMembersDetector implements Detector {
     public static final Code FEW_MEMBERS = new Code(
             "few-members",
@@ -47,7 +45,7 @@ public final class MissingMembersDetector implements Detector {
                 .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
                 .toList();
         if (2 * voters.size() < seen.endpoints().size()) {
-            var summary = "Most members are gone: my configuration has "
+            var summary = "Most members are gone: I know "
                     + seen.endpoints().size() + " endpoints, but only "
                     + Amounts.count(voters.size(), "member is", "members are") + " left.";
             var hosts = voters.stream().map(Member::where).collect(Collectors.joining(" or "));
@@ -55,7 +53,7 @@ public final class MissingMembersDetector implements Detector {
             var hasPods = outside.stream()
                     .anyMatch(host -> seen.pod(host).flatMap(PodFacts::status).isPresent());
             var hint = seen.lineage().heldDown().isEmpty() && !hasPods
-                    ? " If the others were removed on purpose, take them out of `endpoints` in my configuration."
+                    ? " If it is to stay that small, list only its members under `endpoints` in my configuration."
                     : "";
             return List.of(FEW_MEMBERS
                     .inCluster(summary)
@@ -69,26 +67,8 @@ public final class MissingMembersDetector implements Detector {
         var summary = Amounts.list(leftOut) + Amounts.plural(leftOut.size(), " is", " are")
                 + " missing from the cluster, because an earlier plan ended before it had added all members back.";
         return leftOut.isEmpty()
-                ? noteRemovedHosts(outside, clear, seen)
-                : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
-    }
-
-    /// A removal may have been only a step of a repair, as when a full database keeps a new member from joining.
-    private static List<Finding> noteRemovedHosts(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
-        var removed = outside.stream()
-                .filter(host -> seen.unit(host)
-                        .filter(HostView.UnitFacts::isStartLocked)
-                        .isPresent())
-                .toList();
-        var summary = Amounts.list(removed) + Amounts.plural(removed.size(), " is", " are")
-                + " in my configuration, but no longer in the cluster.";
-        return removed.isEmpty()
                 ? List.of()
-                : List.of(FEW_MEMBERS
-                        .inCluster(summary)
-                        .as(Severity.NOTE)
-                        .meaning("If that is meant to last, change `endpoints`.")
-                        .curedBy(adviseAdding(removed, clear, seen)));
+                : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
     }
 
     /// No member is added before all others are healthy voters that it can reach, and their findings say how.
@@ -106,9 +86,7 @@ public final class MissingMembersDetector implements Detector {
                 .findFirst()
                 .<Cure>map(spare -> new Cure.Command(
                         "Add the spare host " + spare + " as a new member.", BotCommand.add(spare, seen)))
-                .orElse(new Cure.ByHand(
-                        "Prepare other hosts and add them, or remove the former members from `endpoints` in my"
-                                + " configuration."));
+                .orElse(new Cure.ByHand("Prepare other hosts, and ask `add member` for each."));
         var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
         if (ready.isEmpty()) {
             return away.isEmpty()

@@ -19,7 +19,8 @@ public interface ClusterReader {
     /// Gets each reading of all endpoints. Like `silences`, it decides only how long later observations wait.
     default void noteObservation(ClusterState seen) {}
 
+    /// The configuration, with the endpoints of the present members.
     default Inventory inventory() {
-        return names().inventory();
+        return names().members().inventory();
     }
 }

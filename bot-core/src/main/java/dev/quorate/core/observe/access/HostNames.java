@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +37,7 @@ public final class HostNames {
     /// Who last answered at each configured endpoint.
     private final Map<Url, Member> lastMemberByUrl = new ConcurrentHashMap<>();
 
+    private final MemberEndpoints members;
     private volatile NameTable table;
     private final AtomicReference<MemberNames> memberNames = new AtomicReference<>(MemberNames.NONE);
 
@@ -51,6 +53,7 @@ public final class HostNames {
         this.hosts = hosts;
         this.resolver = resolver;
         table = new NameTable(Map.of(), configured, Map.of(), Map.of());
+        members = new MemberEndpoints(this, configured);
     }
 
     /// Whether people wrote the inventory, so that its names may be other names for anything.
@@ -62,19 +65,31 @@ public final class HostNames {
         return configured;
     }
 
-    /// The inventory under the members' names. A machine that is configured under two names is in it once.
-    Inventory inventory() {
+    public MemberEndpoints members() {
+        return members;
+    }
+
+    /// The configuration under the members' names. A machine that is configured under two names is in it once.
+    public Inventory renamedInventory() {
         return table.inventory();
     }
 
-    /// Returns the URL to dial for an endpoint of `inventory()`, or for a member on one of its other hosts.
-    public Url urlToDial(Url endpoint) {
-        var now = table;
-        var login = now.logins().getOrDefault(endpoint.address(), endpoint.address());
-        return now.endpoints().getOrDefault(endpoint, withHost(login, endpoint));
+    /// Returns these configured endpoints under the members' names.
+    List<Url> rename(List<Url> endpoints) {
+        var names = table.names();
+        return endpoints.stream().map(url -> renameHost(names, url)).distinct().toList();
     }
 
-    /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
+    /// Returns the URL to dial for an endpoint of `renamedInventory()`, or for a member on one of its other hosts.
+    public Url urlToDial(Url endpoint) {
+        return table.endpoints().getOrDefault(endpoint, withHost(hostToDial(endpoint.address()), endpoint));
+    }
+
+    Address hostToDial(Address host) {
+        return table.logins().getOrDefault(host, host);
+    }
+
+    /// Returns the member that last answered at an endpoint of `renamedInventory()`, since the bot started.
     Optional<Member> lastMemberAt(Url endpoint) {
         return Optional.ofNullable(lastMemberByUrl.get(urlToDial(endpoint)));
     }

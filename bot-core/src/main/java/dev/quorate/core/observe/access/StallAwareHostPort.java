@@ -35,7 +35,7 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
     private static boolean mayBeTimeout(HostView.Obstacle obstacle) {
         return switch (obstacle) {
             case TIMEOUT, UNREACHABLE, OTHER, JUMP_HOST, BOT_LATE, KUBERNETES_API -> true;
-            case HOST_KEY, LOGIN, NO_SUDO, NOT_CONFIGURED -> false;
+            case HOST_KEY, LOGIN, NO_SUDO, NOT_CONFIGURED, RETIRED -> false;
         };
     }
 

@@ -28,6 +28,14 @@ public interface RevisionStore {
 
         @Override
         public void saveMark(ClusterName cluster, String text) {}
+
+        @Override
+        public Optional<String> members(ClusterName cluster) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void saveMembers(ClusterName cluster, String text) {}
     };
 
     Optional<Sighting> last(ClusterName cluster);
@@ -42,4 +50,9 @@ public interface RevisionStore {
     Optional<String> mark(ClusterName cluster);
 
     void saveMark(ClusterName cluster, String text);
+
+    /// Where the members were last seen, as `KnownMembers` writes it.
+    Optional<String> members(ClusterName cluster);
+
+    void saveMembers(ClusterName cluster, String text);
 }
