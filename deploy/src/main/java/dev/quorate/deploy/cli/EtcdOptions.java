@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class EtcdOptions {
     private static final Option<String> ENDPOINTS = Option.text(
             "--endpoints", "URLS", "Client URLs, separated by commas. Default: ETCDCTL_ENDPOINTS, or this machine.");
-    private static final Option<Path> INVENTORY = Option.file(
+    static final Option<Path> INVENTORY = Option.file(
             "--inventory", "An Ansible inventory, file or folder, with a group whose name contains \"etcd\".");
     private static final Option<Path> CERTS =
             Option.file("--certs", "A folder with kubeadm's certificates, such as /etc/kubernetes/pki/etcd.");

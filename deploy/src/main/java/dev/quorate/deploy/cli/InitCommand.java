@@ -46,7 +46,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     private static final Option<Boolean> EDIT = Option.flag(
             "--edit",
             "With --add-ssh: add the login to the configuration without asking. Otherwise a script gets the lines"
-                    + " printed.");
+                    + " printed. With --add-host: list the host also if it is down.");
+    private static final Option<String> ADD_HOST = Option.text(
+            "--add-host", "ADDRESS", "Prepare one more host, for a new or a moved member. --name chooses the cluster.");
     private static final Option<String> ADD_PERSON =
             Option.text("--add-person", "LOGIN", "Add a colleague to the configuration, who can then ask and approve.");
     private static final Option<String> ADD_CHAT = Option.text(
@@ -79,6 +81,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     TRUST,
                     NO_SSH,
                     ADD_SSH,
+                    ADD_HOST,
                     EDIT,
                     TUNNEL,
                     ADD_PERSON,
@@ -92,6 +95,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     "init --add-person bob",
                     "init --add-chat slack:C024BE91L --add-person bob --accounts slack:U024BE7LH",
                     "init --add-ssh",
+                    "init --add-host 10.0.1.4",
                     "init 10.0.1.1:2379",
                     "init -n store --statefulset etcd --tls-secret etcd-client",
                     "init --certs /etc/kubernetes/pki/etcd",
@@ -101,6 +105,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
         refuseMismatchedFlags();
+        if (given.has(ADD_HOST)) {
+            return addHost();
+        }
         var chat = given.get(ADD_CHAT).map(room -> ChatOptions.parse(given, ADD_CHAT, room));
         if (chat.isPresent() && !ConfigurationFinder.isBlank(findConfigToEditOrWrite())) {
             return addChat(chat.get());
@@ -109,7 +116,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
             return addPerson();
         }
         if (given.has(EDIT) && !given.has(ADD_SSH)) {
-            throw given.usageError("--edit needs --add-ssh.");
+            throw given.usageError("--edit needs --add-ssh or --add-host.");
         }
         StatefulSetFlags.refuseTogether(given, StatefulSetFlags.STATEFULSET, List.of(ADD_SSH, SSH_USER, TRUST, TUNNEL));
         if (given.has(StatefulSetFlags.STATEFULSET)
@@ -197,6 +204,20 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         return new AddPersonCommand(findConfig(), parsePerson().orElseThrow(), streams).run();
     }
 
+    private int addHost() throws SetupException, InterruptedException {
+        if (!hasOnly(List.of(ADD_HOST, NAME, TRUST, EDIT, EtcdOptions.INVENTORY, CONFIG))) {
+            throw given.usageError(
+                    "--add-host takes one host, and only --name, --trust, --edit, --inventory and --config.");
+        }
+        return new AddHostCommand(given, findConfig(), streams)
+                .run(
+                        given.get(ADD_HOST).orElse(""),
+                        given.get(NAME),
+                        connectionOptions(),
+                        given.get(TRUST),
+                        given.isOn(EDIT));
+    }
+
     private int addChat(NewChat chat) throws SetupException {
         var config = findConfigToEditOrWrite();
         if (!hasOnly(List.of(ADD_CHAT, ChatOptions.SET, NAME, ADD_PERSON, ACCOUNTS, GROUPS, CONFIG))) {
@@ -245,7 +266,8 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
             throw given.usageError(
                     candidates.isEmpty()
                             ? config + " has no cluster "
-                                    + given.get(NAME).map(name -> name + " ").orElse("") + "without `ssh`."
+                                    + given.get(NAME).map(name -> name + " ").orElse("")
+                                    + "without `ssh`. For one more host, use --add-host ADDRESS."
                             : "Several clusters in " + config + " have no `ssh`. Choose one with --name.");
         }
         var cluster = candidates.getFirst();

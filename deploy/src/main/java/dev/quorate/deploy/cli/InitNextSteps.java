@@ -178,7 +178,7 @@ record InitNextSteps(Path config) {
         return lines;
     }
 
-    private static List<String> describeAccess(SetupWizard.HostAccess access) {
+    static List<String> describeAccess(SetupWizard.HostAccess access) {
         var lines = new ArrayList<>(List.of(
                 "",
                 "The bot needs root on the etcd hosts for repairs. The script below adds its SSH key to the user "

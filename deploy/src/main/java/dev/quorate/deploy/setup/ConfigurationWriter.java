@@ -110,7 +110,7 @@ final class ConfigurationWriter {
         }
     }
 
-    private static void makeReadable(Path file) throws IOException {
+    static void makeReadable(Path file) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     }
 }

@@ -202,6 +202,26 @@ record OpenSsh(Map<String, String> environment) {
         }
     }
 
+    /// Returns the lines of these known-hosts files that apply to the host, split into words. A hashed name and a
+    /// pattern count too.
+    List<List<String>> findKnownLines(SshRoute route, List<Path> files) throws InterruptedException {
+        var lines = new ArrayList<String>();
+        for (var file : files) {
+            lines.addAll(run("ssh-keygen", "-F", route.knownHostsName(), "-f", file.toString()));
+        }
+        return lines.stream()
+                .filter(line -> line.matches("[^#].*\\sAAAA.*"))
+                .map(line -> List.of(line.strip().split("\\s+", -1)))
+                .toList();
+    }
+
+    /// Returns the public key, if [#generateKeyPair] has made this private key.
+    Optional<String> readOwnPublicKey(Path privateKey) throws InterruptedException {
+        return run("ssh-keygen", "-y", "-P", "", "-f", privateKey.toString()).stream()
+                .filter(line -> line.matches("ssh-ed25519 \\S+ quorate"))
+                .findFirst();
+    }
+
     /// Generates and returns the private and the public key.
     List<String> generateKeyPair() throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("quorate-key-");

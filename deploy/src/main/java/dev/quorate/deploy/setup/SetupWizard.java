@@ -385,10 +385,10 @@ public final class SetupWizard {
     private Optional<HostAccess> setUpSsh(
             List<Url> endpoints, Optional<SshTunnel.ExitPoint> tunnel, SshRouteFinder routes)
             throws IOException, SetupException, InterruptedException {
-        var pinning = new HostKeyPinner(ssh, dialog, choices.trusted());
+        var pinning = new HostKeyPinner(ssh, dialog, choices.trusted(), List.of());
         var hosts = new ArrayList<SshRoute>();
         dialog.say("For repairs, the bot logs in to the hosts. It trusts only the host keys that you confirm now.");
-        dialog.say("To see the fingerprint on a host, run there: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
+        dialog.say(HostKeyPinner.WHERE_TO_LOOK);
         for (var host : endpoints.stream().map(Url::address).distinct().toList()) {
             hosts.add(pinning.pin(routes.findRoute(host)));
         }
@@ -404,8 +404,8 @@ public final class SetupWizard {
         for (var host : hosts) {
             if (!pinned.contains(host)) {
                 dialog.say("The host key of " + host.address() + (host.jump().isPresent() ? " or of its jump host" : "")
-                        + " was not confirmed, so the bot cannot repair that host. To add it later, verify its"
-                        + " fingerprint, add its `ssh-keyscan` line to known_hosts, and run the grant script there.");
+                        + " was not confirmed, so the bot cannot repair that host. To add it later, run `quorate init"
+                        + " --add-host " + host.login().host() + "`.");
             }
         }
         var pair = ssh.generateKeyPair();
@@ -456,34 +456,18 @@ public final class SetupWizard {
         appendYamlKey("      key: " + key, "The bot's own key.");
         appendYamlKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
         if (usual.jump().isPresent()) {
-            appendYamlKey("      jump: " + formatJumps(usual), "The jump hosts, from this machine outward.");
+            appendYamlKey("      jump: " + usual.formatJumps(), "The jump hosts, from this machine outward.");
         }
         tunnel.ifPresent(exitPoint ->
                 appendYamlKey("      tunnel: " + exitPoint.configValue(), "etcd's API goes through SSH too."));
-        var overrides = hosts.stream().flatMap(host -> formatOverrides(host, usual).stream());
+        var usualJumps = usual.jumps().stream().map(SshRoute::hostAndPort).toList();
+        var overrides = hosts.stream()
+                .filter(host ->
+                        !host.listOverrides(usual.login().port(), usualJumps).isEmpty())
+                .map(host -> host.formatEntry(usual.login().port(), usualJumps));
         appendYamlKey(
                 overrides.collect(Collectors.joining(", ", "    hosts: {", "}")),
-                "Hosts that need other SSH settings, and spare hosts that may join.");
-    }
-
-    private static Optional<String> formatOverrides(SshRoute host, SshRoute usual) {
-        var keys = new ArrayList<String>();
-        if (!host.address().equals(host.login().host())) {
-            keys.add("address: \"" + host.address() + "\"");
-        }
-        if (host.login().port() != usual.login().port()) {
-            keys.add("port: " + host.login().port());
-        }
-        if (!formatJumps(host).equals(formatJumps(usual))) {
-            keys.add("jump: " + formatJumps(host));
-        }
-        return Optional.of("\"" + host.login().host() + "\": {" + String.join(", ", keys) + "}")
-                .filter(_ -> !keys.isEmpty());
-    }
-
-    private static String formatJumps(SshRoute host) {
-        var jumps = host.jumps().stream().map(jump -> "\"" + AccessScripts.JUMP_USER + "@" + jump.hostAndPort() + "\"");
-        return host.jump().isEmpty() ? "none" : jumps.toList().toString();
+                "Hosts that need other SSH settings, and spare hosts. `quorate init --add-host` adds one.");
     }
 
     private void appendYamlKey(String line, String comment) {

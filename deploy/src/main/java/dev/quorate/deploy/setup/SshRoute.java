@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Address;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +31,30 @@ record SshRoute(OpenSsh.Login login, Address address, Optional<SshRoute> jump, L
 
     static String hostAndPort(Address address, int port) {
         return (address.value().contains(":") ? "[" + address + "]" : address.value()) + ":" + port;
+    }
+
+    /// Returns this host's entry under `hosts`, for a cluster with this port and these jump hosts.
+    String formatEntry(int usualPort, List<String> usualJumps) {
+        return "\"" + login.host() + "\": {" + String.join(", ", listOverrides(usualPort, usualJumps)) + "}";
+    }
+
+    List<String> listOverrides(int usualPort, List<String> usualJumps) {
+        var keys = new ArrayList<String>();
+        if (!address.equals(login.host())) {
+            keys.add("address: \"" + address + "\"");
+        }
+        if (login.port() != usualPort) {
+            keys.add("port: " + login.port());
+        }
+        if (!jumps().stream().map(SshRoute::hostAndPort).toList().equals(usualJumps)) {
+            keys.add("jump: " + formatJumps());
+        }
+        return keys;
+    }
+
+    String formatJumps() {
+        var logins = jumps().stream().map(one -> "\"" + AccessScripts.JUMP_USER + "@" + one.hostAndPort() + "\"");
+        return jump.isEmpty() ? "none" : logins.toList().toString();
     }
 
     /// The first word of this host's line in known_hosts.

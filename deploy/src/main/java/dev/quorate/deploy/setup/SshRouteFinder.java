@@ -54,6 +54,18 @@ final class SshRouteFinder {
         return route;
     }
 
+    /// Returns the way to the same host on this port, and through these jump hosts if they are given.
+    SshRoute reroute(SshRoute route, int port, Optional<List<String>> jumps)
+            throws SetupException, InterruptedException {
+        var login = route.login();
+        var options = new ArrayList<>(login.options());
+        jumps.ifPresent(list -> {
+            options.removeIf(OpenSsh::isProxy);
+            options.add("-oProxyJump=" + (list.isEmpty() ? "none" : String.join(",", list)));
+        });
+        return resolveRoute(new OpenSsh.Login(login.host(), login.name(), login.user(), port, options), 0);
+    }
+
     private SshRoute resolveRoute(OpenSsh.Login login, int depth) throws SetupException, InterruptedException {
         var settings = ssh.readConfig(login.name(), login.options());
         var command = OpenSsh.findValue(settings, "proxycommand .+");

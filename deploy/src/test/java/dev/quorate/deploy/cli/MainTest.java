@@ -154,6 +154,22 @@ final class MainTest {
     }
 
     @Test
+    void a_new_host_needs_an_address_and_one_cluster_with_a_login() {
+        folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
+                "people:", "  api: {endpoints: [\"http://127.0.0.1:2\"], rooms: [\"console:ops\"]}\npeople:"));
+
+        assertThat(quorate("init", "--add-host", "new.invalid:2379", "--config", config))
+                .isEqualTo(2);
+        assertThat(err()).contains("without a user or a port");
+        assertThat(quorate("init", "--add-host", "new.invalid", "--config", config))
+                .isEqualTo(2);
+        assertThat(err()).contains("Choose the cluster with --name", "lab and api");
+        assertThat(quorate("init", "--add-host", "[::1]", "--name", "api", "--config", config))
+                .isEqualTo(2);
+        assertThat(err()).contains("quorate init --add-ssh --name api", "http://[::1]:2");
+    }
+
+    @Test
     void the_syntax_check_says_that_it_passed_and_warns_of_peer_ports_and_too_few_people() {
         folder.write(ConfigurationFolder.CONSOLE_ONLY
                 .replace(":1\"", ":2380\"")

@@ -59,8 +59,9 @@ public final class StopMember extends BuiltInRunbook {
             return refusals.refuse(
                     RefusalCode.UNKNOWN_MEMBER,
                     "`" + ask.target("X") + "` does not match exactly one host of this cluster.",
-                    "Use one of the addresses that `health` shows. For a host that has left the cluster, add it to"
-                        + " `hosts` in my configuration, run `systemctl reload quorate` on my host, and ask again.");
+                    "Use one of the addresses that `health` shows. If that is the address of a host that has left the"
+                            + " cluster, I must know it first. "
+                            + Remedy.describeAddHost(new Address(ask.target("X").word()), seen.name()));
         }
         return PlanPipeline.planAndReview(
                 seen, observed -> new StopPlanner(ask, observed, refusals, host.get()).plan());

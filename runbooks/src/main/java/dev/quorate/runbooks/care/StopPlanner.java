@@ -56,7 +56,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
 
     private Refusal printCommands(ManualProcedure hands) {
         if (seen.host(host).isEmpty() && seen.sharedHostsOf(host).isEmpty()) {
-            return refusals.hostUnknown(host);
+            return refusals.hostUnknown(host, seen.name());
         }
         var mayRun = seen.endpoints().stream()
                 .noneMatch(view -> seen.nameOf(view).equals(host) && view.isSilent(EndpointView.Silence.REFUSED));

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.provision;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,8 @@ record ProvisionRemarks(
     private String explainHowToAdd() {
         return own.map(member -> "Member " + member.id() + " was added for " + host.address()
                         + " and has never started: it is this host, and its name will be " + host.name() + ".")
-                .orElse("Put the files on the host and name it under `hosts` in my configuration. Then say "
+                .orElse("Put the files on the host. " + Remedy.describeAddHost(host.address(), seen.name())
+                        + " Then say "
                         + BotCommand.add(host.name(), host.address()) + " in a room of "
                         + seen.name() + ", which starts it as a learner. If etcd starts earlier, it exits with"
                         + " `member count is unequal`.");

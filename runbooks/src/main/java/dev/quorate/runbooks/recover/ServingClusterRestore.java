@@ -68,7 +68,9 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                                 + " is running, but its data is not on any host that I can work on."
                                 + " So I could not stop it.",
                         Remedy.beforeAskingAgain(
-                                "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
+                                seen().host(member.address()).isPresent()
+                                        ? "Make its host reachable for me (see `health`)."
+                                        : Remedy.describeAddHost(member.address(), seen().name()))))
                 .or(() -> cluster.usableHosts().stream()
                         .filter(this::servesClients)
                         .flatMap(place -> BlockingFindings.findStartBlocker(place.address(), seen()).stream())

@@ -139,7 +139,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 RefusalCode.NOT_CONFIGURED,
                 "My configuration has no endpoint for " + at
                         + ", so I cannot check whether that member is still running.",
-                Remedy.beforeAskingAgain("Add it to the cluster's `endpoints`, and run `systemctl reload quorate`."));
+                RemoveMember.adviseEndpoint(now, member));
     }
 
     /// etcd adds no member while a voter is down.
@@ -192,10 +192,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                         now.seen().host(host).isEmpty(),
                         RefusalCode.NOT_CONFIGURED,
                         host + " is not in my configuration, and I connect only to configured hosts.",
-                        "Add `hosts: {\"" + host + "\": {}}` below `"
-                                + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
-                                + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
-                                + "` prints it."
-                                + " Then run `systemctl reload quorate` and ask again. No restart is needed."));
+                        Remedy.beforeAskingAgain(
+                                Remedy.describeAddHost(host, now.seen().name()))));
     }
 }

@@ -190,9 +190,19 @@ public final class RemoveMember extends BuiltInRunbook {
                         RefusalCode.NOT_CONFIGURED,
                         "My configuration has no endpoint for " + member.where()
                                 + ", so I cannot check whether that member is still running.",
-                        Remedy.beforeAskingAgain(
-                                "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`)."))
+                        adviseEndpoint(now, member))
                 : plan(now, member, Optional.empty());
+    }
+
+    /// A member on a host that the bot knows has another port there, which only `endpoints` can name.
+    public static Remedy adviseEndpoint(PlanContext now, Member member) {
+        var seen = now.seen();
+        var isKnown = seen.addresses().stream().anyMatch(member::isAt)
+                || !seen.sharedHostsOf(member.address()).isEmpty();
+        return Remedy.beforeAskingAgain(
+                isKnown
+                        ? "Add it to the cluster's `endpoints`, and run `quorate reload` on my machine."
+                        : Remedy.describeAddHost(member.address(), seen.name()));
     }
 
     /// A silent endpoint that belongs to no other member counts too. The member list may know it by another name.

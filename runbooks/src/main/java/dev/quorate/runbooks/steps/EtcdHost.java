@@ -35,7 +35,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         return switch (seen.host(address).or(() -> unreachedHost).orElse(null)) {
             case null ->
                 SharedHostGuard.refuseIfOnSharedHost(address, seen)
-                        .or(() -> Optional.of(refusals.hostUnknown(address)));
+                        .or(() -> Optional.of(refusals.hostUnknown(address, seen.name())));
             case HostView.Unreached unreached -> Optional.of(refusals.hostUnreached(unreached));
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {

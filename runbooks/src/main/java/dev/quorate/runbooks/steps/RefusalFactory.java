@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Guard;
@@ -162,13 +163,11 @@ public record RefusalFactory(String what) {
                 Remedy.unlessDiagnosed("Ask `health` to see what is wrong with each member."));
     }
 
-    public Refusal hostUnknown(Address address) {
+    public Refusal hostUnknown(Address address, ClusterName cluster) {
         return refuse(
                 RefusalCode.NOT_CONFIGURED,
                 "The host " + address + " is not in my configuration, and I connect only to configured hosts.",
-                Remedy.beforeAskingAgain(
-                        "Add it to the cluster's `endpoints` or `hosts`, and run `systemctl reload quorate` on my"
-                                + " host."));
+                Remedy.beforeAskingAgain(Remedy.describeAddHost(address, cluster)));
     }
 
     public Refusal hostUnreached(HostView.Unreached host) {

@@ -129,7 +129,7 @@ class ReplaceMembersTest {
 
     static Stream<Refused> cases() {
         return Stream.of(
-                no("the new host is not configured", "10.0.1.2 with 10.0.1.9", gone(3), "`hosts: {\"10.0.1.9\": {}}`"),
+                no("the new host is not configured", "10.0.1.2 with 10.0.1.9", gone(3), "--add-host 10.0.1.9"),
                 no("the new host is a member", "10.0.1.2 with 10.0.1.3", gone(3), "10.0.1.3"),
                 no(
                         "the new host is full",

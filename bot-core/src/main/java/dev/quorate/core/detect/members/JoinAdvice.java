@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
@@ -93,9 +94,7 @@ public record JoinAdvice(UnstartedMember unstarted) {
             return adviseSettings(member, listed);
         }
         return switch (view) {
-            case null ->
-                List.of(new Cure.ByHand(lead + "Add it to the cluster's `hosts` in my configuration, and run"
-                        + " `systemctl reload quorate` on my machine."));
+            case null -> List.of(new Cure.ByHand(lead + Remedy.describeAddHost(host, seen.name())));
             case HostView.Unreached away ->
                 List.of(new Cure.ByHand(lead + "But I cannot work there: " + away.why() + ". " + away.instead()));
             case HostView.Reached reached ->
