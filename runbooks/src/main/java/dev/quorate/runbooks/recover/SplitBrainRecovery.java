@@ -94,15 +94,18 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         var unseen = voters.stream()
                 .filter(member -> seen().answeringAs(member.id()).isEmpty()
                         && seen().addresses().stream().noneMatch(member::isAt))
-                .map(Member::where)
                 .toList();
+        var commands = unseen.stream()
+                .map(member -> " " + Remedy.describeAddHost(member.address(), seen().name()))
+                .collect(Collectors.joining());
         return refusals.refuseIf(
                 !unseen.isEmpty() && 2 * unseen.size() >= voters.size(),
                 RefusalCode.NOT_CONFIGURED,
-                one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
+                one.joinHosts() + " has a quorum with "
+                        + unseen.stream().map(Member::where).collect(Collectors.joining(" and "))
                         + ", which my configuration does not name.",
                 Remedy.beforeAskingAgain(
-                        "If that is another cluster, correct `endpoints`. Otherwise add those hosts."));
+                        "If that is another cluster, correct `endpoints`. Otherwise add those hosts." + commands));
     }
 
     /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
