@@ -14,7 +14,9 @@ import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
@@ -37,6 +39,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -392,6 +395,36 @@ final class CheckRunnerTest {
                 .singleElement()
                 .asString()
                 .startsWith("endpoint http://10.0.1.2:2379 of rehearsal: ");
+    }
+
+    @Test
+    void a_retired_host_that_is_off_fails_no_check() throws InterruptedException {
+        var cluster = new SimulatedCluster(
+                new ClusterName("rehearsal"),
+                new SimulatedCluster.Size(3, 0, 1),
+                new SettableClock(Instant.parse("2026-11-22T02:11:42Z")));
+        cluster.powerOff(4);
+        var members = cluster.inventory(List.of("console:ops"));
+        var retired = new Url("http", "10.0.1.4", 2379);
+        var configured = members.withEndpoints(List.of(members.endpoints().getFirst(), retired));
+        var changes = Map.of(
+                retired,
+                KnownMembers.Standing.RETIRED,
+                members.endpoints().get(1),
+                KnownMembers.Standing.MEMBER,
+                members.endpoints().get(2),
+                KnownMembers.Standing.MEMBER);
+        var connected = new ConnectedCluster(
+                configured, new KnownMembers(configured.endpoints(), 3, changes), cluster, cluster);
+
+        var lines = new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
+                .run(_ -> {}, Optional.empty());
+
+        assertThat(lines).noneMatch(CheckLine::isFailure);
+        assertThat(lines)
+                .extracting(CheckLine::what)
+                .anyMatch(what -> what.startsWith("endpoint http://10.0.1.3:2379 "))
+                .anyMatch(what -> what.startsWith("host 10.0.1.4 of rehearsal: it has left the cluster"));
     }
 
     private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {

@@ -3,7 +3,6 @@ package dev.quorate.core.observe.access;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.store.MetadataRows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +40,10 @@ public record KnownMembers(List<Url> start, int voters, Map<Url, Standing> chang
     /// left the configuration is forgotten.
     public static KnownMembers parse(Optional<String> text, Inventory configured) {
         var fresh = atStart(configured);
-        var rows = MetadataRows.decode(text.orElse(""));
+        var rows = text.orElse("")
+                .lines()
+                .map(line -> List.of(line.split(" ", -1)))
+                .toList();
         if (rows.size() < 2
                 || !Set.copyOf(rows.getFirst()).equals(Set.copyOf(fresh.startRow()))
                 || !rows.get(1).getFirst().matches("\\d{1,4}")) {
@@ -61,10 +63,11 @@ public record KnownMembers(List<Url> start, int voters, Map<Url, Standing> chang
         return stored.listMembers().isEmpty() ? fresh : stored;
     }
 
+    /// The start, the number of voters, and then a line for each change.
     public String text() {
-        var rows = new ArrayList<>(List.of(startRow(), List.of(Integer.toString(voters))));
-        changes.forEach((url, standing) -> rows.add(List.of(url.toString(), standing.name())));
-        return MetadataRows.encode(rows);
+        var lines = new ArrayList<>(List.of(String.join(" ", startRow()), Integer.toString(voters)));
+        changes.forEach((url, standing) -> lines.add(url + " " + standing));
+        return String.join("\n", lines);
     }
 
     private List<String> startRow() {
