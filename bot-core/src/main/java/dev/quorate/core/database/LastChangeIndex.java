@@ -57,6 +57,7 @@ final class LastChangeIndex implements Closeable {
     }
 
     /// The file is written before it is mapped, so that a full disk is an IOException and no fault of the memory.
+    @SuppressWarnings("MustBeClosedChecker") // `close` closes the arena.
     private Table createTable(long slots) throws IOException {
         var path = Files.createTempFile(folder, "index-", "");
         try (var file = FileChannel.open(
