@@ -8,6 +8,8 @@ source "$(dirname "${BASH_SOURCE[0]}")/../testbed/story.bash"
 poll_seconds=0.05
 wait_seconds=300
 run_seconds=3600
+# Each benchmark turns on only what it measures, so that its figures stay comparable between releases.
+is_as_shipped=no
 
 rounds=5
 markdown=no

@@ -14,6 +14,8 @@ run_seconds=$((300 + wait_seconds))
 keeps_chats=no
 # A function that gets each line of an answer as it arrives.
 on_line=true
+# Starts the bot through deploy/testbed/as-shipped. Only a benchmark, which states its own conditions, says no.
+is_as_shipped=yes
 
 bot='' is_booted=no chat_clients=()
 declare -A typing=() hearing=()
@@ -119,6 +121,9 @@ on() { # HOST COMMAND...: over a connection that stays open
     -o UserKnownHostsFile="$state/known_hosts" "core@$1" "${@:2}"
 }
 
+# Every host of the lab has them, but a bot's machine has none.
+remove_etcd_programs() { lab ssh "$1" 'sudo rm -f /usr/bin/etcd* /usr/local/bin/etcd* && ! command -v etcd etcdctl etcdutl'; } # HOST
+
 # Each has a socket in $work, named after its host.
 close_connections() {
   local connection
@@ -158,15 +163,34 @@ check_writes() {
 
 # Sets `bot`. The log of this start is $work/bot.log.
 # shellcheck disable=SC2120  # most stories pass nothing
-start_bot() { # [ARGUMENT... of quorate]; by default it serves the lab
+start_bot() { # [serve --config FILE | ARGUMENT... of quorate]; by default it serves the lab
+  local launcher=() is_new=no
   (($# > 0)) || set -- serve --config "$state/quorate.yaml"
+  if [[ $1 == serve && $is_as_shipped == yes ]]; then
+    launcher=("$root/deploy/testbed/as-shipped" "$3")
+    [[ $3 != "$state"/* ]] || grep -q '^defaults:' "$3" || is_new=yes
+  fi
   stop_bot
   [[ ! -e $work/bot.log ]] || cat "$work/bot.log" >>"$work/earlier-bots.log"
   : >"$work/bot.log"
-  "$program" "$@" >>"$work/bot.log" 2>&1 &
+  "${launcher[@]}" "$program" "$@" >>"$work/bot.log" 2>&1 &
   bot=$!
   poll_seconds=0.1 eventually is_ready_or_gone && has_logged ' ready, ' \
     || stop 1 "the bot has ended, or did not get ready within $wait_seconds s; the end of its log:"$'\n'"$(tail -n 20 "$work/bot.log")"
+  # A fault would race with the lab's first snapshot, which a user's bot has taken long before.
+  [[ $is_new == no ]] || ! takes_snapshots "$3" || poll_seconds=0.1 await has_logged ' saved .*\.db'
+}
+
+takes_snapshots() { grep -q ' snapshots: {' "$1" && ! grep -q ' snapshots: none' "$1"; } # CONFIGURATION
+
+# Sets a key of the lab's cluster for the next start of the bot. A section is merged over what `quorate init` writes, and
+# `none` removes it. Say in a comment why the story needs more or less than a user has.
+configure_cluster() { sed -i "/^    $1:/d; /^    rooms:/a\\    $1: $2" "$state/quorate.yaml"; } # KEY VALUE
+
+# Prints the name of the last snapshot that a person has asked for. `latest` would include the changes since.
+last_requested_snapshot() {
+  find "$(sed -n 's|^store: sqlite:\(.*\)/.*|\1|p' "$state/quorate.yaml")/snapshots/lab" -maxdepth 1 -name 'lab-[0-9]*.db' -printf '%f\n' \
+    | sort | tail -n 1
 }
 
 is_ready_or_gone() { has_logged ' ready, ' || ! kill -0 "$bot" 2>/dev/null; }

@@ -20,6 +20,7 @@ prepare_bot_host() { # PACKAGE... in $work, which it puts into the host's /tmp
   tar --create --directory="$work" "$@" | on_bot tar --extract --directory=/tmp
   # shellcheck disable=SC2016  # for the host's shell
   on_bot '! command -v java && sudo cp -r .ssh /etc/skel/ && for p in alice bob carol; do sudo useradd -m -p "*" $p; done'
+  remove_etcd_programs 5
   # The host's own disk is too small for a store.
   on_bot 'sudo mkdir /var/lib/quorate && sudo mount -t tmpfs -o size=4G tmpfs /var/lib/quorate'
 }

@@ -27,7 +27,6 @@ configure_bot() {
     od -An -tx1 -N16 /dev/urandom | tr -d ' \n' | install -m 600 /dev/stdin "$work/$token-token"
   done
   cat >>"$state/quorate.yaml" <<YAML
-defaults: {watch: true}
 http: {listen: "$bot_address", metrics-token-file: $work/metrics-token, alerts-token-file: $work/alerts-token}
 alertmanager: {url: "http://$alertmanager_address", labels: {team: storage}}
 heartbeat: {url: "http://$pager_address/heartbeat", every: 10s}

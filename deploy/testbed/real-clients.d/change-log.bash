@@ -13,13 +13,12 @@ story_kube_change_log() {
   lose_bot_too
 }
 
+# Adds an off-site copy, for a bot that loses its own disk.
 configure_change_log() {
-  local programs
-  programs=$(dirname "$("$root/deploy/tools/etcd-binary" etcd "${for_kubernetes[1]}")")
   "$("$root/deploy/tools/backup-tool" age-keygen)" -o "$state/age.key" 2>/dev/null
   mkdir -m 700 "$work/off-site"
   sed -e "s|^store: .*|store: sqlite:$work/bot/quorate.db|" -e "/^    rooms:/a\\
-    snapshots: {every: 6h, change-log: true, drill-with: [$programs], copy-to: {key-file: age.key, folder: $work/off-site}}" \
+    snapshots: {copy-to: {key-file: age.key, folder: $work/off-site}}" \
     "$state/quorate.yaml" >"$state/change-log.yaml"
 }
 

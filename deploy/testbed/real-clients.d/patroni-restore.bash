@@ -8,13 +8,16 @@
 # The next number is the scope's replica.
 declare -A first_node=([plain]=1 [safe]=3 [paused]=5 [moved]=7)
 
+# The restores go back to a snapshot, so that they undo what Patroni has written since.
 story_patroni_restore() {
+  local snapshot
   set_stage
   start_scopes
   request_plan 'save snapshot'
   [[ $card != *Patroni* ]] || wrong "the card of a snapshot speaks of Patroni."
   approve_plan
   expect_done
+  snapshot=$(last_requested_snapshot)
   patronictl switchover moved --candidate node8 --force >/dev/null
   await node_is 8 primary
   await node_is 7 replica
@@ -29,13 +32,15 @@ story_patroni_restore() {
 
 # With a password, Patroni's token is useless after a restore, and Patroni does not ask for another.
 story_patroni_login() {
+  local snapshot
   set_stage --auth
   # The restored cluster must not reach the token's Raft index by chance.
   write_keys 300
   start_patroni
   repair 'save snapshot'
+  snapshot=$(last_requested_snapshot)
   patronictl pause --wait >/dev/null
-  repair 'restore cluster from latest'
+  repair "restore cluster from $snapshot"
   expect "$card" 'restart Patroni after the restore'
   expect "$answer" 'restart Patroni after the restore'
   await has_no_leader
@@ -122,7 +127,7 @@ expect_failsafe() { # NODE
 # A small restore may be over before Patroni notices, so the run is stopped for a while.
 restore_while_serving() {
   local watcher
-  request_plan 'restore cluster from latest'
+  request_plan "restore cluster from $snapshot"
   expect_forecast "$card" '.?paused.? and .?plain.?'
   expect "$card" 'run .?patronictl pause --wait.? first'
   expect "$card" 'can end a pause and cause a failover'
@@ -168,7 +173,7 @@ restore_after_lost_quorum() {
   # Now only the bot's store knows of Patroni.
   lab break 1 kill >/dev/null
   start_bot
-  repair 'restore cluster from latest'
+  repair "restore cluster from $snapshot"
   expect_forecast "$card" '.?plain.?'
   await is_plain_writable
   await is_writable 3

@@ -30,25 +30,26 @@ story_kube_recover() {
 
 # The second restore must not hand out the revisions of the first again.
 story_kube_restore() {
-  local saved from round
+  local saved snapshot from round
   set_stage "${for_kubernetes[@]}"
   start_apiserver
   saved=$(acknowledged)
   repair 'save snapshot'
+  snapshot=$(last_requested_snapshot)
   for round in first second; do
     await_writes 50
     from=$(acknowledged)
     lab break all kill >/dev/null
-    repair_from_snapshot "$saved"
+    repair_from_snapshot "$saved" "$snapshot"
     check_kubernetes "kube-restore, $round" "$from"
     [[ $round == second ]] || start_writing create_config_map
   done
 }
 
 # The card gives up what was written after the snapshot. Nothing is acknowledged while all members are down.
-repair_from_snapshot() { # WRITES-BEFORE-THE-SNAPSHOT
+repair_from_snapshot() { # WRITES-BEFORE-THE-SNAPSHOT SNAPSHOT
   tail -n +$(($1 + 1)) "$work/acknowledged" | cut -d' ' -f1 >"$work/given-up"
-  repair 'restore cluster from latest'
+  repair "restore cluster from $2"
   expect "$card" 'Kubernetes.*Running pods go on.*restart kube-apiserver'
   expect "$answer" 'Restart kube-apiserver'
 }

@@ -39,7 +39,8 @@ has_reached_term() { # TERM
 has_found_leader() { [[ $(kubectl logs "$1" 2>&1) == *'elected leader'* ]]; } # POD
 
 story_rebuild_latest() {
-  start_change_log
+  allow_repairs
+  await has_logged_changes_to 1
   write_keys 20
   local logged
   logged=$(count_writes)
@@ -64,7 +65,8 @@ story_rebuild_abort() {
 
 story_rebuild_moment() {
   local moment
-  start_change_log
+  allow_repairs
+  await has_logged_changes_to 1
   lab etcdctl etcd-0 put setting right >/dev/null
   owed=$(count_writes) moment=$(read_header revision)
   lab etcdctl etcd-0 put setting wrong >/dev/null
@@ -92,7 +94,7 @@ story_rebuild_large() {
   for key in {1..500}; do await put_megabyte "large/$key"; done
   save_snapshot
   before=$(read_peak_memory)
-  rebuild 'restore cluster from latest'
+  rebuild "restore cluster from $(last_requested_snapshot)"
   peak=$(read_peak_memory)
   tell "the upload took $(step_milliseconds 'the snapshot to') ms, and the bot's peak memory went from $before to $peak MiB"
   ((peak - before < 150)) || wrong "the bot's memory has grown with the snapshot."
@@ -235,15 +237,6 @@ expect_old_data_on() { # HOST...
 volume_on() { echo "$state/node$1/disk/engine/disks/etcd"; } # HOST
 
 read_header() { await lab etcdctl etcd-0 get setting --write-out=json 2>>"$work/said" | jq ".header.$1"; } # FIELD
-
-start_change_log() {
-  local etcd
-  etcd=$("$root/deploy/tools/etcd-binary" etcd "$(sed -n 's/^etcd //p' "$state/up")")
-  allow_repairs
-  sed -i "/^    snapshots:/d; /^    rooms:/a\\    snapshots: {every: 6h, change-log: true, drill-with: [${etcd%/*}]}" "$state/quorate.yaml"
-  start_bot_and_listen
-  await has_logged_changes_to 1
-}
 
 has_logged_changes_to() { # REVISION
   say_as bob snapshots

@@ -16,6 +16,10 @@ story_lost_quorum() {
 # The empty pods found a new cluster, which takes writes until the restore.
 story_restore() {
   local saved pod
+  # The printed commands restore a file, and the story ends by accepting the loss of the writes after it.
+  configure_cluster snapshots none
+  start_bot_and_listen
+  installed=''
   saved=$(count_writes)
   run_plan 'save snapshot'
   # A restore that has every write that the bot has seen is no loss.

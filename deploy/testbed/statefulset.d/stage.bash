@@ -84,5 +84,7 @@ configure_bot_with_role() {
   chmod 600 "$work/bot.conf"
   endpoints=$(grep -oE 'https?://[^" ]*:2379' "$work/init/quorate.yaml" | sed 's/.*/"&"/' | paste -sd,)
   section="$(printf '%s: %s, ' "${flags[@]#--}")kubeconfig: $work/bot.conf"
-  sed -i -E "/^    (auth|tls|watch|kubernetes):/d; s|^    endpoints:.*|    endpoints: [$endpoints]\n    watch: {}\n    kubernetes: {$section}|" "$state/quorate.yaml"
+  sed -i -E "/^    (auth|tls|kubernetes):/d; s|^    endpoints:.*|    endpoints: [$endpoints]\n    kubernetes: {$section}|" "$state/quorate.yaml"
+  # The stories listen to the watch, also in a benchmark.
+  [[ $is_as_shipped == yes ]] || configure_cluster watch true
 }

@@ -15,11 +15,16 @@ poll_seconds=3
 keeps_chats=yes
 
 play_upgrade() {
-  local this_program=$program
+  local this_program=$program etcd
   dpkg-deb --extract "$earlier" "$work/earlier"
   program=$work/earlier/usr/bin/quorate
   install_for upgrade
-  start_change_log
+  allow_repairs
+  # Without etcd's programs, a release up to 0.8.0 opens an incident that would take over the story's own.
+  etcd=$("$root/deploy/tools/etcd-binary" etcd "$(sed -n 's/^etcd //p' "$state/up")")
+  configure_cluster snapshots "{drill-with: [${etcd%/*}]}"
+  start_bot_and_listen
+  await has_logged_changes_to 1
   expect_version "$(dpkg-deb --field "$earlier" Version)"
   write_old_moment
   halt_a_recovery

@@ -13,22 +13,26 @@ import java.util.Map;
 /// of their own, for the cluster of the lab.
 final class LabBot implements AutoCloseable {
     private final Path folder;
+    private final boolean isAsShipped;
     private Program serving;
 
-    private LabBot(Path folder) throws InterruptedException {
+    private LabBot(Path folder, boolean isAsShipped) throws InterruptedException {
         this.folder = folder;
+        this.isAsShipped = isAsShipped;
         this.serving = serve();
     }
 
-    /// Writes a configuration and starts; `edits` are replacements in its text.
+    /// Writes a configuration and starts; `edits` are replacements in its text. It has neither a watch nor snapshots,
+    /// for a test that counts the bot's calls or messages, or places a fault between them.
     static LabBot in(Path folder, Map<String, String> edits) throws InterruptedException {
         configure(folder, edits);
-        return new LabBot(folder);
+        return new LabBot(folder, false);
     }
 
-    /// Starts a bot with the lab's own configuration, for its actual hosts, certificates and members.
+    /// Starts a bot with the lab's own configuration, for its actual hosts, certificates and members. It
+    /// has the settings of `quorate init`, and no etcd programs.
     static LabBot ofTheLab() throws InterruptedException {
-        return new LabBot(Lab.STATE);
+        return new LabBot(Lab.STATE, true);
     }
 
     static Path configure(Path folder, Map<String, String> edits) {
@@ -61,8 +65,12 @@ final class LabBot implements AutoCloseable {
 
     /// The program from this build, called as from a shell.
     static Program quorate(String... words) {
-        var call =
-                new ArrayList<>(List.of(Lab.checkout().resolve("deploy/quorate").toString()));
+        return quorateThrough(List.of(), words);
+    }
+
+    private static Program quorateThrough(List<String> launcher, String... words) {
+        var call = new ArrayList<>(launcher);
+        call.add(Lab.checkout().resolve("deploy/quorate").toString());
         call.addAll(Arrays.asList(words));
         return Program.start(
                 Map.of("XDG_CACHE_HOME", classes().toString(), "QUORATE_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"),
@@ -116,7 +124,9 @@ final class LabBot implements AutoCloseable {
     }
 
     private Program serve() throws InterruptedException {
-        var program = quorate("serve", "--config", config());
+        var asShipped = Lab.checkout().resolve("deploy/testbed/as-shipped").toString();
+        var program =
+                quorateThrough(isAsShipped ? List.of(asShipped, config()) : List.of(), "serve", "--config", config());
         Await.until("a bot that is ready", () -> {
             if (!program.isRunning()) {
                 throw new AssertionError("the bot has ended: " + program.complaints());

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("programs")
 final class SetupWizardTest {
@@ -131,6 +134,52 @@ final class SetupWizardTest {
         assertThat(snapshots.orElseThrow().schedule().changeLog()).contains(ChangeLogSettings.DEFAULT);
         var schedule = snapshots.orElseThrow().schedule();
         assertThat(schedule.keep().maxAge(schedule.every()).toDays()).isEqualTo(6);
+    }
+
+    /// The lab writes the keys that say which cluster it is, and every other key must come from the script.
+    @ParameterizedTest
+    @ValueSource(strings = {"3.6.17", "2.3.8"})
+    void the_stories_run_with_the_settings_that_init_writes(String release) throws Exception {
+        var config = folder.resolve("quorate.yaml");
+        var setup = setup(config);
+        setup.write(
+                found(Optional.empty(), Version.parse(release).orElseThrow()),
+                setup.newRouteFinder(AnsibleInventory.NONE));
+        var written = Files.readAllLines(config).stream()
+                .filter(line -> line.matches("    \\w.*") && !line.matches(" *(endpoints|cluster-id|rooms):.*"))
+                .map(String::strip);
+        var ofTheLab = Files.createFile(folder.resolve("lab.yaml"));
+        Files.writeString(folder.resolve("up"), "etcd " + release + "\n");
+
+        var shipped = runAsShipped(ofTheLab, "sed -n 's/^  //p' lab.yaml");
+
+        assertThat(shipped).containsExactlyElementsOf(written.toList());
+    }
+
+    @Test
+    void the_stories_find_no_program_of_etcd_but_all_others() throws Exception {
+        var programs = Files.createDirectory(folder.resolve("bin"));
+        for (var name : List.of("etcd", "etcdctl", "etcdutl", "other")) {
+            Files.createSymbolicLink(programs.resolve(name), Path.of("/bin/sh"));
+        }
+        var config = Files.createFile(folder.resolve("lab.yaml"));
+
+        assertThat(runAsShipped(config, "for p in etcd etcdctl etcdutl other; do command -v $p; done"))
+                .singleElement()
+                .asString()
+                .endsWith("/other");
+    }
+
+    private List<String> runAsShipped(Path config, String command) throws IOException, InterruptedException {
+        var script = Path.of("testbed/as-shipped").toAbsolutePath();
+        var printed = folder.resolve("printed");
+        var builder = new ProcessBuilder(script.toString(), config.toString(), "sh", "-c", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile());
+        builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        assertThat(builder.start().waitFor(Await.DEADLINE)).isTrue();
+        return Files.readAllLines(printed);
     }
 
     @Test

@@ -77,7 +77,10 @@ final class MemoryBot implements ChatPort.Live {
                                 ? new WatchSettings(
                                         Map.of(inventory.name(), Set.of("etcd-oncall")),
                                         false,
-                                        WatchSettings.DEFAULT_INTERVAL)
+                                        WatchSettings.DEFAULT_INTERVAL,
+                                        Map.of(),
+                                        Map.of(inventory.name(), WatchSettings.DEFAULT_HOST_CHECK_INTERVAL),
+                                        true)
                                 : WatchSettings.OFF)
                 .build();
     }
