@@ -267,6 +267,11 @@ has_told() { [[ $(incidents) == *"$1"* ]]; } # WORDS
 
 answer_to() { say_as bob "$@" && say "$answer"; } # WORDS [FLAG...]: prints the text
 
+has_logged_changes_to() { # REVISION
+  say_as bob snapshots
+  [[ $answer =~ to\ now\ \(revisions\ [0-9]+\ to\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= $1))
+}
+
 # Sets `undo_command` to the first command that `changes` prints.
 read_undo() { # WORDS after `changes`
   local command=$'revert keys [^`\n]+'

@@ -14,13 +14,18 @@ as_person() { ssh -F /dev/null -i "$state/id_ed25519" -o "UserKnownHostsFile=$st
 
 says() { as_person "$1" "quorate chat --timeout $wait_seconds $2"; } # PERSON ARGUMENTS
 
+# Replaces that of story.bash, whose bot runs outside the lab.
+chat() { # --as PERSON ARGUMENT...
+  local arguments=("${@:3}")
+  as_person "$2" "quorate chat ${arguments[*]@Q}"
+}
+
 prepare_bot_host() { # PACKAGE... in $work, which it puts into the host's /tmp
   install --owner=1000 --mode=600 "$state"/{id_ed25519,known_hosts} "$state/node5/root/home/core/.ssh/"
   # The host's own disk has no room for the packages beside two installed versions. Its /tmp is in memory.
   tar --create --directory="$work" "$@" | on_bot tar --extract --directory=/tmp
   # shellcheck disable=SC2016  # for the host's shell
   on_bot '! command -v java && sudo cp -r .ssh /etc/skel/ && for p in alice bob carol; do sudo useradd -m -p "*" $p; done'
-  remove_etcd_programs 5
   # The host's own disk is too small for a store.
   on_bot 'sudo mkdir /var/lib/quorate && sudo mount -t tmpfs -o size=4G tmpfs /var/lib/quorate'
 }

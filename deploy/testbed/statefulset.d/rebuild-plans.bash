@@ -237,8 +237,3 @@ expect_old_data_on() { # HOST...
 volume_on() { echo "$state/node$1/disk/engine/disks/etcd"; } # HOST
 
 read_header() { await lab etcdctl etcd-0 get setting --write-out=json 2>>"$work/said" | jq ".header.$1"; } # FIELD
-
-has_logged_changes_to() { # REVISION
-  say_as bob snapshots
-  [[ $answer =~ to\ now\ \(revisions\ [0-9]+\ to\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= $1))
-}

@@ -18,6 +18,7 @@ play_upgrade() {
   programs=$("$root/deploy/tools/etcd-binary" etcdctl) || stop 2 "run 'deploy/tools/etcd-binary etcdctl' once outside the lab apart."
   programs=${programs%/*}
   boot_lab 5 --spare 2 --flavor kubespray --auth --load
+  # The host keeps etcd's programs. Without them, a release up to 0.8.0 opens an incident that would take over the story's own.
   prepare_bot_host earlier.deb this.deb
   install_earlier
 
@@ -81,12 +82,6 @@ print_paths() { # LABEL
 }
 
 record() { on_bot sudo quorate record "$@"; }
-
-# Replaces that of story.bash, whose bot runs outside the lab.
-chat() { # --as PERSON ARGUMENT...
-  local arguments=("${@:3}")
-  as_person "$2" "quorate chat ${arguments[*]@Q}"
-}
 
 upgrade() {
   local files

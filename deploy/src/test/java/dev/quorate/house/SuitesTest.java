@@ -32,8 +32,11 @@ final class SuitesTest {
     private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs", "house");
     /// `upgrade` needs an earlier release's package, `s3-server` is a server for tests, and `procedures` a command
     /// line for ProceduresLabTest.
-    private static final Set<String> NO_STORIES =
-            Set.of("deploy/testbed/upgrade", "deploy/testbed/s3-server", "deploy/testbed/procedures");
+    private static final Set<String> NO_STORIES = Set.of(
+            "deploy/testbed/as-shipped",
+            "deploy/testbed/upgrade",
+            "deploy/testbed/s3-server",
+            "deploy/testbed/procedures");
 
     private static final Pattern TAG = Pattern.compile("(?m)^ *@Tag\\(\"?([^\")]*)");
     private static final Pattern OWN_START = Pattern.compile("(?m)^ *(\\S*lab\"?|act) up |(quorate|program)\" serve ");

@@ -19,6 +19,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,8 @@ final class SetupWizardTest {
     void the_stories_find_no_program_of_etcd_but_all_others() throws Exception {
         var programs = Files.createDirectory(folder.resolve("bin"));
         for (var name : List.of("etcd", "etcdctl", "etcdutl", "other")) {
-            Files.createSymbolicLink(programs.resolve(name), Path.of("/bin/sh"));
+            Files.setPosixFilePermissions(
+                    Files.createFile(programs.resolve(name)), PosixFilePermissions.fromString("rwx------"));
         }
         var config = Files.createFile(folder.resolve("lab.yaml"));
 
