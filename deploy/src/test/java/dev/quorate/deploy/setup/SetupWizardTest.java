@@ -14,6 +14,7 @@ import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.runbooks.night.Nights;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -135,6 +136,7 @@ final class SetupWizardTest {
         assertThat(snapshots.orElseThrow().schedule().changeLog()).contains(ChangeLogSettings.DEFAULT);
         var schedule = snapshots.orElseThrow().schedule();
         assertThat(schedule.keep().maxAge(schedule.every()).toDays()).isEqualTo(6);
+        assertThat(schedule).as("the schedule of the simulated nights").isEqualTo(Nights.SHIPPED_SNAPSHOTS);
     }
 
     /// The lab writes the keys that say which cluster it is, and every other key must come from the script.

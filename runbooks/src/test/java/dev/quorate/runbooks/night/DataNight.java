@@ -30,6 +30,10 @@ record DataNight(
     /// `deploy/testbed/nights` knows it too.
     static final long FIRST_SEED = 1_000_000_000;
 
+    /// From this seed up to the ordinary ones, the bot is as `quorate init` leaves it, on a machine without etcd. The
+    /// other nights draw their settings, because retention must have removed something before it can be judged.
+    static final long FIRST_SHIPPED_SEED = 1_500_000_000;
+
     /// From this seed on, a night has only ordinary work, and no accident.
     static final long FIRST_ORDINARY_SEED = 2_000_000_000;
 
@@ -160,8 +164,13 @@ record DataNight(
         var accidents = plain.accidents.stream()
                 .map(one -> isOrdinary ? toOrdinaryWork(one, random) : addWork(one, random))
                 .toList();
-        return new DataNight(
-                seed, plain.cluster, plain.schedule, isOrdinary || plain.isWatched, accidents, plain.aftermath);
+        var schedule = plain.isAsShipped() ? Nights.SHIPPED_SNAPSHOTS : plain.schedule;
+        var isWatched = isOrdinary || plain.isAsShipped() || plain.isWatched;
+        return new DataNight(seed, plain.cluster, schedule, isWatched, accidents, plain.aftermath);
+    }
+
+    boolean isAsShipped() {
+        return seed >= FIRST_SHIPPED_SEED && seed < FIRST_ORDINARY_SEED;
     }
 
     private static Accident addWork(Accident plain, RandomGenerator random) {

@@ -68,6 +68,16 @@ class DataNightsTest {
     }
 
     @Test
+    void the_bot_advises_the_best_copy_as_init_leaves_it() {
+        assertThat(LongStream.range(0, Sample.size(3, 12))
+                        .parallel()
+                        .mapToObj(number -> DataOperator.play(DataNight.draw(DataNight.FIRST_SHIPPED_SEED + number))))
+                .allSatisfy(verdict -> assertThat(verdict.violations())
+                        .withFailMessage(verdict::toString)
+                        .isEmpty());
+    }
+
+    @Test
     void the_disk_dies_after_deleted_keys_were_restored_and_clients_have_written_on() {
         var verdict = play(
                 RetentionPolicy.keepLast(4),

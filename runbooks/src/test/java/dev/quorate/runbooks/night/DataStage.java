@@ -90,7 +90,7 @@ final class DataStage implements Console {
     /// Kills the bot that runs, if there is one.
     void startBot() {
         var started = new MemoryBot(cluster, etcd, cluster, store, clock, night.isWatched(), room::add);
-        snapshots = started.keepSnapshots(etcd.openSnapshotPorts(night.schedule()), clock);
+        snapshots = started.keepSnapshots(etcd.openSnapshotPorts(night.schedule(), !night.isAsShipped()), clock);
         started.start();
         bot = Optional.of(started);
     }

@@ -1,5 +1,8 @@
 package dev.quorate.runbooks.night;
 
+import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotSchedule;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -9,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,6 +23,10 @@ import java.util.stream.Stream;
 /// - `time`: no night begins that would end later, judging by the mean of those before it
 /// - `keepsAll`: whether the transcript of a night that passes is kept too
 public record Nights(Path folder, long firstSeed, long count, Duration time, boolean keepsAll) {
+    /// What `quorate init` writes. `SetupWizardTest` fails if they differ.
+    public static final SnapshotSchedule SHIPPED_SNAPSHOTS = new SnapshotSchedule(
+            Duration.ofHours(6), new RetentionPolicy(8, 0, 7, 0, 0, 0), Optional.of(ChangeLogSettings.DEFAULT));
+
     private enum Result {
         KEPT("kept"),
         VIOLATED("FAILED"),

@@ -68,9 +68,9 @@ public final class ModelCluster implements EtcdPort, ForwardingEtcdReader, Simul
     }
 
     /// Returns new ports for one process of the bot.
-    public SnapshotPorts openSnapshotPorts(SnapshotSchedule schedule) {
+    public SnapshotPorts openSnapshotPorts(SnapshotSchedule schedule, boolean hasEtcd) {
         var inventory = cluster.inventory(List.of());
-        var programs = new ModelPrograms(folder, true);
+        var programs = new ModelPrograms(folder, hasEtcd);
         return new SnapshotPorts(
                 inventory.name(),
                 Optional.of(schedule),
