@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.mask.SecretMask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,12 +217,12 @@ final class PlanScriptTest {
         return databases;
     }
 
-    /// Returns the output of the commands, to whose question a person types `answer`.
+    /// Returns the output of the commands as a chat shows them, to whose question a person types `answer`.
     private String run(RecordedCluster cluster, String command, String answer) throws IOException {
         for (var pod : ScriptedEtcd.PODS) {
             Files.writeString(folder.resolve(pod + ".json"), cluster.api.read("pod-" + pod));
         }
-        var script = STAND_INS + cluster.refuse(command).script() + " <<<'" + answer + "'\ntrue";
+        var script = STAND_INS + SecretMask.apply(cluster.refuse(command).script()) + " <<<'" + answer + "'\ntrue";
         return Bash.run(new ProcessBuilder("bash", "-c", script).directory(folder.toFile()));
     }
 

@@ -157,7 +157,8 @@ final class KubectlScript {
             template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", ShellWords.quote(file)));
             template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", ShellWords.quote(file)));
         }
-        findUser(via).map(ShellWords::quote).ifPresent(user -> flags.put("user", user + ":\"$password\""));
+        // Without the braces, the mask would take the variable for a password, and hide it.
+        findUser(via).map(ShellWords::quote).ifPresent(user -> flags.put("user", user + ":\"${password}\""));
         var words = flags.entrySet().stream()
                 .filter(flag -> !template.environment()
                         .containsKey("ETCDCTL_" + flag.getKey().toUpperCase(Locale.ROOT)))
