@@ -42,8 +42,8 @@ card_announces_loss() { [[ $(remarks | sed -E 's/nothing (is|will be) lost|loses
 # What was acknowledged before the snapshot was asked for must be in it, and so must all up to the revision on the card.
 give_up_what_the_snapshot_lacks() {
   local revision
-  card_announces_loss || return 0
-  revision=$(remarks | sed -n 's/.* snapshot .*, and has revision \([0-9]*\).*/\1/p' | head -n 1)
+  card_announces_loss || [[ $(remarks) == *'The data goes back to '* ]] || return 0
+  revision=$(remarks | sed -n 's/.* snapshot .*, and has revision \([0-9]*\).*/\1/p; s/^The data goes back to .*revision \([0-9]*\).*/\1/p' | head -n 1)
   [[ -n $revision ]] || flaw broken "the card names no revision of the snapshot: $(remarks)"
   awk -v from="$before_snapshot" -v same="$end_of_snapshot_history" -v to="$outage" -v revision="${revision:-0}" \
     'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$state/acknowledged" >"$work/after-snapshot"
