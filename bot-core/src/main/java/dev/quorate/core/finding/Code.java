@@ -1,17 +1,16 @@
 package dev.quorate.core.finding;
 
-import java.util.Set;
 import dev.quorate.core.cluster.Address;
 import java.util.List;
+import java.util.Set;
+
 /// One kind of finding, and its row in the page of symptoms and cures.
 ///
 /// - `id`: such as `disk-full`. Scripts and alerts match it, so it never changes.
 /// - `symptom`, `cause`, `cure`: in general terms, without naming a host
-
 public record Code(String id, Layer layer, Severity severity, String symptom, String cause, String cure) {
-
-    /// The bot's own chores, which leave the cluster and every backup as good as they were. All are notes, so none
-    /// becomes an incident. A backup that is missed, damaged or not copied is no chore, and neither is a failed test.
+    /// The bot's own chores, which leave the cluster and its backups as good as they were. All are notes, so
+    /// none becomes an incident. A missed, damaged or uncopied backup is no chore, and neither is a failed test.
     private static final Set<String> HOUSEKEEPING = Set.of(
             "snapshot-not-tested", "change-log-not-tested", "change-log-no-snapshot", "host-not-checked", "bot-slow");
 

@@ -128,7 +128,7 @@ final class WatchingBot implements AutoCloseable {
 
     private void start() {
         bot.start();
-        var _ = bot.engine().attachSnapshots(_ -> new SnapshotProvider() {
+        bot.engine().attachSnapshots(_ -> new SnapshotProvider() {
             @Override
             public Result obtain(ClusterName cluster, String word, Consumer<String> progress) {
                 return new Ready(List.of());
