@@ -285,7 +285,8 @@ public final class StepRunner implements AutoCloseable {
         var hostsRead = seen.hosts().stream()
                 .filter(host -> !host.evidence().at().isBefore(seen.at()))
                 .count();
-        var sources = seen.endpoints().size() + " endpoints and " + Amounts.count(hostsRead, "host");
+        var sources =
+                Amounts.count(seen.endpoints().size(), "client port") + " and " + Amounts.count(hostsRead, "host");
         var evidence = new Evidence(seen.at(), sources, observer.age());
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         run.absenceWait().onStepVerified(run.progress(), seen);
