@@ -24,7 +24,10 @@ final class HealthyAfterMovesTest {
         site.start();
 
         assertThat(site.watch()).isEmpty();
-        assertThat(site.ask("diagnose")).contains("3 of 3").doesNotContain("10.0.1.1", "Most members");
+        assertThat(site.ask("diagnose"))
+                .startsWith("prod-eu is healthy: 3 of 3")
+                .doesNotContain("Most members");
+        assertThat(site.ask("clusters")).doesNotContain("10.0.1.1");
     }
 
     @Test

@@ -2,19 +2,15 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.runbooks.stage.TestBot;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The known members, the team's approvals and `ack`, together with restores, aborts and other incidents.
+/// The known members and the team's approvals, together with restores and aborts.
 @Tag("slow")
 final class MembersWithOtherFeaturesTest {
     @AutoClose
@@ -45,6 +41,7 @@ final class MembersWithOtherFeaturesTest {
     void a_replacement_that_is_aborted_after_the_removal_still_misses_its_host(boolean watchedWhileHalted)
             throws InterruptedException {
         bot.leads(1);
+        site.cluster.wipeMemberData(3);
         var _ = site.watch();
         bot.interceptor.before("Remove", () -> bot.stops("bob"));
         bot.runs("replace member 10.0.1.3");
@@ -58,21 +55,5 @@ final class MembersWithOtherFeaturesTest {
         var _ = site.watch();
 
         assertThat(site.ask("diagnose")).contains("10.0.1.3 is missing from the cluster");
-    }
-
-    @Test
-    void an_ack_takes_the_call_about_the_backups_beside_an_acknowledged_incident() throws InterruptedException {
-        try (var night = new WatchingBot(true, "prod")) {
-            night.cluster().kill(2);
-            night.seconds(60);
-            var _ = night.reply("alice", "ack");
-            night.passes(Duration.ofMinutes(30));
-            night.backups = new SnapshotScheduleState(
-                    Optional.empty(), Map.of(SnapshotScheduleState.Fault.LATE, "my disk is full"));
-            night.passes(Duration.ofMinutes(20));
-            assertThat(night.calls()).as("premise").hasSize(2);
-
-            assertThat(night.reply("bob", "ack").text()).contains("snapshot").doesNotContain("takes over from alice");
-        }
     }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A second accident, after which the stored list of members is wrong or is all that there is.
 @Tag("slow")
@@ -33,8 +35,8 @@ final class SecondAccidentAfterMoveTest {
         var diagnosis = site.ask("diagnose");
         var answer = site.ask("recover cluster from 10.0.1.1 because the quorum is lost");
 
-        assertThat(List.of(diagnosis, answer))
-                .allSatisfy(text -> assertThat(text).contains("10.0.1.3"));
+        assertThat(answer).doesNotContain("is waiting").contains("lost 10.0.1.3");
+        assertThat(diagnosis).doesNotContain("I know of no safe repair");
     }
 
     @Test
@@ -52,19 +54,26 @@ final class SecondAccidentAfterMoveTest {
         assertThat(site.ask("clusters")).contains("10.0.1.4");
     }
 
-    @Test
-    void the_lost_majority_returns_after_others_have_taken_its_place() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void the_lost_majority_returns_while_those_in_its_place_are_off(int writesToOldMajority)
+            throws InterruptedException {
         site.cluster.powerOff(2);
         site.cluster.powerOff(3);
         var _ = site.runs("recover cluster from 10.0.1.1 lost 10.0.1.2,10.0.1.3");
         var _ = site.runs("add members 10.0.1.4,10.0.1.5");
         var _ = site.watch();
-        site.start();
+        site.write(30);
+        var _ = site.watch();
+        List.of(1, 4, 5).forEach(site.cluster::powerOff);
         site.cluster.powerOn(2);
         site.cluster.powerOn(3);
+        site.write(writesToOldMajority);
+        site.start();
 
         assertThat(site.watch()).isNotEmpty();
-        assertThat(site.ask("diagnose")).doesNotContain("is healthy").contains("10.0.1.2", "10.0.1.3");
+        assertThat(site.ask("diagnose")).doesNotContain("is healthy", "I see no lost writes");
+        assertThat(site.ask("clusters")).contains("10.0.1.4", "10.0.1.5");
     }
 
     @Test

@@ -56,9 +56,7 @@ final class UneditedBot implements AutoCloseable {
     }
 
     String ask(String question) throws InterruptedException {
-        var answer = bot.answer("alice", question);
-        System.out.println("REVIEW> " + question + "\n" + answer);
-        return answer;
+        return bot.answer("alice", question);
     }
 
     /// Lets two minutes pass, and returns the alarms of that time.
