@@ -61,16 +61,15 @@ reload_bot() {
 
 count_in_log() { on_bot sudo journalctl -u quorate | grep -c -- "$1" || true; } # WORDS
 
-# bob keeps the chat open twice: as people read it, and as JSON. A chat ends with its input, so that stays open.
+# bob keeps the chat open. A chat ends with its input, so that stays open.
 read_the_channel() {
   mkfifo "$work/keyboard"
   chat --as bob <>"$work/keyboard" >"$channel" 2>&1 &
-  chat --as bob --json <>"$work/keyboard" >"$work/room.json" 2>>"$work/said" &
   tell "the channel is written to $channel"
   await hears_the_room
 }
 
-hears_the_room() { say_as alice health && grep -q 'is healthy' "$channel" && grep -q 'is healthy' "$work/room.json"; }
+hears_the_room() { say_as alice health && grep -q 'is healthy' "$channel"; }
 
 # ---- The night
 
@@ -179,9 +178,9 @@ has_no_open_incident() { list_incidents | jq -es 'all(.state == "over")' >/dev/n
 
 # No backup has failed in this night, so no finding about the backups belongs into an incident.
 judge_the_channel() {
-  local found
-  found=$(jq -rR 'fromjson? | select(.kind == "incident") | .findings[]?.code | select(test("^(snapshot|change-log)-"))' "$work/room.json" | sort -u)
-  [[ -z $found ]] || wrong "the bot's housekeeping was part of an incident: $found"
+  ! list_incidents | grep -iE 'snapshot|change log' || wrong "the bot's housekeeping was the cause of an incident."
+  ! grep -E 'need.? attention|another is still open' "$channel" || wrong "the bot's housekeeping was an incident."
+  (($(grep -c 'This is about my own machine' "$channel") <= 1)) || wrong 'the missing replay test was said again.'
   grep -q 'restore cluster from' "$channel" || wrong "$channel ends before the night does."
   # etcdctl's flag has the same name.
   ! grep -E '(^|[^-])\bendpoints\b' "$channel" || wrong "somebody was told to edit \`endpoints\`."

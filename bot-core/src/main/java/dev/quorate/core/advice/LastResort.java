@@ -48,7 +48,7 @@ record LastResort(Advisor advisor, ClusterState seen) {
         return seen.hosts().stream()
                 .filter(host -> !seen.isServingAt(host.address()))
                 .flatMap(host -> host instanceof HostView.Unreached gone ? Stream.of(gone) : Stream.empty())
-                .filter(gone -> gone.obstacle() != HostView.Obstacle.RETIRED)
+                .filter(gone -> !seen.isGoneForGood(gone.address()))
                 .findFirst()
                 .map(gone -> new Cure.ByHand(("I must first see " + gone.address() + ", which I cannot reach: "
                                 + gone.why() + ". " + gone.instead())

@@ -132,6 +132,14 @@ public record ClusterState(
                 && wal(host).filter(log -> isListed.test(log.member())).isEmpty();
     }
 
+    /// Whether this host is out of reach, and has left the cluster. A stopped member's database may know better than
+    /// the bot, if the host has joined again unseen.
+    public boolean isGoneForGood(Address host) {
+        return host(host).orElse(null) instanceof HostView.Unreached gone
+                && gone.obstacle() == HostView.Obstacle.RETIRED
+                && lastMemberList().stream().noneMatch(member -> member.isAt(host));
+    }
+
     boolean seemsRetired(Address host) {
         return endpoints.stream()
                         .noneMatch(view -> view.endpoint().address().equals(host)

@@ -65,10 +65,9 @@ public record PlanRequestHandler(
     private void handle(
             IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
-        if (queue.whyBusy().isEmpty()) {
-            planner.makeRoomToStart(planRequest, queue.name());
-        }
-        var taken = planRequest.preview() ? Optional.<Refusal>empty() : queue.whyCannotStart();
+        var taken = planRequest.preview()
+                ? Optional.<Refusal>empty()
+                : RequestPlanner.mayMakeRoom(planRequest) ? queue.whyBusy() : queue.whyCannotStart();
         if (taken.isPresent()) {
             notifier.refuseInRoom(incoming, taken.get());
             return;
@@ -78,7 +77,14 @@ public record PlanRequestHandler(
             case RequestPlanner.Refused(var refusal, var seen) ->
                 explainRefusal(incoming, warnOfLastVotes(refusal, planRequest, seen), queue, seen);
             case RequestPlanner.Made made when planRequest.preview() -> preview(incoming, made, queue);
-            case RequestPlanner.Made made -> propose(incoming, made.plan(), queue);
+            case RequestPlanner.Made made -> {
+                // Only a plan that can be posted is worth an old snapshot, and a mistyped request is not.
+                planner.makeRoomToStart(planRequest, queue.name());
+                queue.whyCannotStart()
+                        .ifPresentOrElse(
+                                refusal -> notifier.refuseInRoom(incoming, refusal),
+                                () -> propose(incoming, made.plan(), queue));
+            }
         }
     }
 

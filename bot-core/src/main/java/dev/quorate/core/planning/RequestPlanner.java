@@ -69,8 +69,12 @@ public record RequestPlanner(
     }
 
     /// Whoever restores something may need the very snapshot that would go, so no such request deletes one.
+    public static boolean mayMakeRoom(ParsedCommand.PlanRequest command) {
+        return !command.preview() && !RequestedSnapshot.isNamedIn(command) && !KeyRequestReader.isNeededFor(command);
+    }
+
     void makeRoom(ParsedCommand.PlanRequest command, ClusterName cluster, long missingBytes) {
-        if (!command.preview() && !RequestedSnapshot.isNamedIn(command) && !KeyRequestReader.isNeededFor(command)) {
+        if (mayMakeRoom(command)) {
             snapshots.get().makeRoom(cluster, missingBytes);
         }
     }

@@ -41,7 +41,7 @@ public final class HostWarnings {
         var unreachedByReason = new LinkedHashMap<String, List<Address>>();
         for (var host : seen.hosts()) {
             switch (host) {
-                case HostView.Unreached unreached when unreached.obstacle() == HostView.Obstacle.RETIRED -> {}
+                case HostView.Unreached unreached when seen.isGoneForGood(unreached.address()) -> {}
                 case HostView.Unreached unreached ->
                     unreachedByReason
                             .computeIfAbsent(unreached.why(), _ -> new ArrayList<>())

@@ -257,7 +257,7 @@ public final class ClusterWithoutQuorum {
         return seen.hosts().stream()
                 .flatMap(host ->
                         host instanceof HostView.Unreached gone ? Stream.of(gone) : asUnreachedPod(host).stream())
-                .filter(gone -> gone.obstacle() != HostView.Obstacle.RETIRED)
+                .filter(gone -> !seen.isGoneForGood(gone.address()))
                 .toList();
     }
 

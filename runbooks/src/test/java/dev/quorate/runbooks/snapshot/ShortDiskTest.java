@@ -115,6 +115,19 @@ final class ShortDiskTest {
         assertThat(listOldestFirst()).isEqualTo(before.subList(deleted, before.size()));
     }
 
+    @Test
+    void a_request_that_is_refused_deletes_nothing() throws Exception {
+        var before = listOldestFirst();
+        leaveRoom(-1);
+
+        try (var chat = startChat()) {
+            assertThat(chat.refusal("alice", "replace member nosuch because of a typo"))
+                    .contains("nosuch");
+        }
+
+        assertThat(listOldestFirst()).isEqualTo(before);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"preview save snapshot", "restore cluster from latest", "restore keys /app/ from latest"})
     void a_preview_and_a_request_to_restore_delete_nothing(String request) throws Exception {

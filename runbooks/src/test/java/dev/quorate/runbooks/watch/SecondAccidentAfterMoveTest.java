@@ -17,8 +17,10 @@ final class SecondAccidentAfterMoveTest {
     @AutoClose
     private final UneditedBot site = new UneditedBot();
 
-    @Test
-    void a_retired_host_that_has_rejoined_unseen_must_be_declared_lost() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_retired_host_that_has_rejoined_unseen_must_be_declared_lost(boolean doesSurvivorRun)
+            throws InterruptedException {
         var _ = site.runs(UneditedBot.MOVE);
         site.changeUnseen("move member 10.0.1.4 to 10.0.1.3");
         site.bot.leads(2);
@@ -26,7 +28,9 @@ final class SecondAccidentAfterMoveTest {
         site.write(30);
         site.cluster.powerOff(3);
         site.cluster.wipeMemberData(2);
-        site.cluster.revive(1);
+        if (doesSurvivorRun) {
+            site.cluster.revive(1);
+        }
         site.start();
         assertThat(site.cluster.writesOn(3).size() - site.cluster.writesOn(1).size())
                 .as("premise")

@@ -12,15 +12,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// A watching bot with three members and three spares, whose configuration nobody edits.
+/// A watching bot whose configuration nobody edits.
 final class UneditedBot implements AutoCloseable {
     static final String MOVE = "move member 10.0.1.3 to 10.0.1.4";
 
-    final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 3));
-    final SimulatedCluster cluster = bot.cluster;
-    final SimulatedMachines machines = new SimulatedMachines(cluster, bot.clock);
+    final TestBot bot;
+    final SimulatedCluster cluster;
+    final SimulatedMachines machines;
 
     UneditedBot() {
+        this(3, 3);
+    }
+
+    UneditedBot(int members, int spares) {
+        bot = new TestBot(new SimulatedCluster.Size(members, 0, spares));
+        cluster = bot.cluster;
+        machines = new SimulatedMachines(cluster, bot.clock);
         var configured = bot.watched();
         bot.entries = _ -> List.of(configured);
         var onCall = Map.of(configured.inventory().name(), Set.of("etcd-oncall"));

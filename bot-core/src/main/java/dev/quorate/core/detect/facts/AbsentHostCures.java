@@ -134,7 +134,9 @@ public final class AbsentHostCures {
     /// Whether neither SSH nor etcd answers there.
     public static boolean isUnreachable(Address host, ClusterState seen) {
         return seen.host(host).orElse(null) instanceof HostView.Unreached gone
-                && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
+                && (gone.obstacle() == HostView.Obstacle.TIMEOUT
+                        || gone.obstacle() == HostView.Obstacle.UNREACHABLE
+                        || (gone.obstacle() == HostView.Obstacle.RETIRED && !seen.isGoneForGood(host)))
                 && !isAnswering(host, seen);
     }
 }

@@ -50,8 +50,9 @@ public final class MemberEndpoints {
 
     /// Adds the members that an observation of all endpoints shows, and returns it without the silent former ones.
     public ClusterState learnMembers(ClusterState seen) {
+        // A former member's address may refuse the bot by now, which says nothing about this cluster.
         if (!seen.endpoints().stream().allMatch(this::isKnownAsMember)
-                && seen.health() instanceof ClusterHealth.Clear health) {
+                && hideFormerMembers(seen).health() instanceof ClusterHealth.Clear health) {
             addMembers(seen, health);
         }
         var shown = hideFormerMembers(seen);
@@ -118,13 +119,18 @@ public final class MemberEndpoints {
     }
 
     /// A missing member shows beside a quorum, so that a finding can ask for it. It never counts toward a majority.
+    /// A former member may have joined again while the bot was off, so it stays if a member still lists it.
     private ClusterState hideFormerMembers(ClusterState seen) {
         if (known.changes().isEmpty()) {
             return seen;
         }
-        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var hasQuorum = seen.answered().stream().anyMatch(EndpointView.Answered::isServing);
+        var listed = seen.answered().stream()
+                .flatMap(view -> view.listedMembers().stream())
+                .toList();
         var shown = seen.with(seen.endpoints().stream()
                 .filter(view -> view instanceof EndpointView.Answered
+                        || listed.stream().anyMatch(member -> seen.isEndpointOf(member, view))
                         || switch (findStanding(view).orElse(Standing.MEMBER)) {
                             case MEMBER -> true;
                             case MISSING -> hasQuorum;
@@ -135,7 +141,8 @@ public final class MemberEndpoints {
             if (host instanceof HostView.Unreached(var address, var evidence, var obstacle, var why, var instead)
                     && obstacle != HostView.Obstacle.NOT_CONFIGURED
                     && known.isRetired(names.hostToDial(address))
-                    && shown.findAnswerAt(address).isEmpty()) {
+                    && shown.endpoints().stream()
+                            .noneMatch(view -> view.endpoint().address().equals(address))) {
                 shown = shown.with(new HostView.Unreached(address, evidence, HostView.Obstacle.RETIRED, why, instead));
             }
         }
