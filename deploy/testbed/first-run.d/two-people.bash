@@ -71,12 +71,14 @@ read_the_channel() {
 
 hears_the_room() { say_as alice health && grep -q 'is healthy' "$channel"; }
 
+has_advised() { grep -qx " *$1" "$channel"; } # COMMAND
+
 # ---- The night
 
 replace_a_member() {
   tell '10.0.1.2 loses its disk'
   lab break 2 wipe >/dev/null
-  await has_told 'replace member 10.0.1.2'
+  await has_advised 'replace member 10.0.1.2'
   run_plan 'replace member 10.0.1.2 because its disk died'
   expect_whole 1 2 3
 }
@@ -105,7 +107,7 @@ recover_the_cluster() {
   lab break 1 lose-disk >/dev/null
   lab break 2 lose-disk >/dev/null
   lab load start >/dev/null
-  await has_told 'recover cluster from 10.0.1.4'
+  await has_advised 'recover cluster from 10.0.1.4'
   request_plan 'recover cluster from 10.0.1.4 because two disks died'
   say_as bob "approve $plan" --no-wait
   jq -es 'all(.counted != true)' "$work/answer.json" >/dev/null || wrong "an approval counts without the cluster's name: $answer"
