@@ -42,6 +42,7 @@ record StubbedCheckout(Path root) {
         checkout.program(
                 "deploy/quorate",
                 "[ $1 = chat ] || { echo ' ready, ' >&2; exec tail -f /dev/null; }; echo replace member 10.0.1.2");
+        checkout.program("deploy/testbed/as-shipped", "shift; exec \"$@\"");
         checkout.program("bin/id", "echo 0");
         checkout.program("bin/mvn", MAVEN_PASSES);
         checkout.program("bin/apt-get", "exit 1");

@@ -94,7 +94,8 @@ final class SharedAddressTest {
             awaitMetric("quorate_cluster_healthy_voters{cluster=\"lab\"} 2");
             assertThat(say(bot, "alice", "remove member 127.0.0.1")).contains("names more than one member");
             assertThat(run(bot, "remove member " + labelOf(cluster, 1) + " because it is gone"))
-                    .contains("done:", "the ports of these members");
+                    .contains("done:")
+                    .doesNotContain("`endpoints`");
             assertThat(say(bot, "alice", "members")).contains("node1", "node3").doesNotContain("node2");
             assertThat(say(bot, "alice", "add member node2 at " + labelOf(cluster, 1)))
                     .contains("Several members or endpoints share the host");

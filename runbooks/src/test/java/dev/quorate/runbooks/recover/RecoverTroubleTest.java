@@ -241,9 +241,7 @@ class RecoverTroubleTest {
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
                     .startsWith("prod-eu is up, but has too few members: 1 of 1 member")
-                    .contains(
-                            "my configuration has 3 endpoints, but only 1 member is left.",
-                            "Losing 10.0.1.1 stops the cluster.");
+                    .contains("I know 3 endpoints, but only 1 member is left.", "Losing 10.0.1.1 stops the cluster.");
 
             unmasks(bot, 2);
             told = bot.told();

@@ -188,7 +188,8 @@ class RunningRestoreTest {
         bot.clock.pause(Duration.ofMinutes(1));
         assertThat(restores(RESTORE + " lost 10.0.1.3").text())
                 .startsWith("done: ")
-                .contains("Set `endpoints` in my configuration to these hosts: 10.0.1.1, 10.0.1.2.");
+                .contains("2 of 2 members up")
+                .doesNotContain("`endpoints`");
     }
 
     @Test

@@ -24,6 +24,7 @@ final class MessageAudit {
     private final List<IncomingMessage> all = new ArrayList<>();
     private final Map<Place, IncomingMessage> taken = new HashMap<>();
     private final Set<Place> places = new HashSet<>();
+    private final Set<Place> answeredPrivately = new HashSet<>();
     private final Map<Place, Integer> effects = new HashMap<>();
     /// `PERSON VERB` of each vote and order on record: its line in the thread is the answer.
     private final List<String> inThread = new ArrayList<>();
@@ -42,12 +43,15 @@ final class MessageAudit {
         taken.put(incoming.place(), incoming);
     }
 
-    /// Counts an answer shown where the user wrote. Reports of an interruption or a failed write do not count.
+    /// Counts an answer shown where the user wrote. Reports of an interruption or a failed write do not count. One
+    /// private answer may go beside the room's, with the lines that the room must not see.
     void shown(Outgoing told) {
         var beside = told.notice() instanceof Notice.Broken
                 || (told.notice() instanceof Notice.Answered(var text, _) && text.startsWith("I was interrupted"));
         if (isAnswer(told)) {
-            effect(told.place(), beside ? 0 : 1);
+            var isFirstPrivate =
+                    told.notice().audience() == Notice.Audience.CONFIDENTIAL && answeredPrivately.add(told.place());
+            effect(told.place(), beside || isFirstPrivate ? 0 : 1);
         }
     }
 
