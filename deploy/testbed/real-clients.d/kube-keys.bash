@@ -21,6 +21,7 @@ story_kube_keys() {
   undo_deleted_objects
   undo_deleted_namespace
   undo_deleted_owner
+  repeat_no_run
   warn_of_taken_address
   warn_of_lost_volume
   undo_under_cut_watch
@@ -60,7 +61,7 @@ END
 
 start_controllers() {
   "$kube_programs/kube-controller-manager" --kubeconfig="$work/kubeconfig" --leader-elect=false --secure-port=0 --kube-api-qps=200 \
-    --controllers=namespace,garbagecollector,deployment,replicaset,serviceaccount,persistentvolume-binder,pv-protection,pvc-protection \
+    --controllers=cronjob,namespace,garbagecollector,deployment,replicaset,serviceaccount,persistentvolume-binder,pv-protection,pvc-protection \
     >>"$work/controllers.log" 2>&1 </dev/null &
   controllers=$!
 }
@@ -168,6 +169,47 @@ undo_deleted_owner() {
   sleep 5
   expect_shop_back
 }
+
+# Each CronJob is daily, and its time has just passed. A Job that is gone, as after its TTL, no longer prevents a second run.
+repeat_no_run() {
+  local schedule intact name
+  schedule=$(date -d '2 minutes ago' '+%-M %-H * * *')
+  kubectl create namespace billing >/dev/null
+  billing create configmap prices --from-literal=price=1 >/dev/null
+  billing create job migrate --image=job.invalid/job >/dev/null
+  for name in untouched edited deleted; do billing create cronjob "$name" --image=job.invalid/old --schedule="$schedule" >/dev/null; done
+  # The controllers rest, so that the revision has the CronJobs as they were before today's run.
+  kill -STOP "$controllers"
+  for name in untouched edited deleted; do
+    billing patch cronjob "$name" --subresource=status --type=merge \
+      --patch="{\"status\": {\"lastScheduleTime\": \"$(date -u -d '1 day ago' +%FT%TZ)\"}}" >/dev/null
+  done
+  intact=$(current_revision)
+  kill -CONT "$controllers"
+  await has_billing_jobs 4
+  billing delete jobs --all >/dev/null
+  billing set image cronjob/edited '*=job.invalid/new' >/dev/null
+  billing delete cronjob deleted >/dev/null
+  billing patch configmap prices --patch='{"data": {"price": "2"}}' >/dev/null
+  await has_no_active_run
+  repair "revert keys /registry/namespaces/billing from $intact"
+  expect "$card" 'only their status has changed: CronJob \(1\)'
+  expect "$card" 'a second time: Job \(1\)'
+  # The controller would act within a second.
+  sleep 10
+  has_billing_jobs 0 || wrong "the revert has started work again: $(billing get jobs)"
+  [[ $(billing get cronjobs --output='jsonpath={.items[*]..image}') == 'job.invalid/old job.invalid/old job.invalid/old' ]] \
+    || wrong "the CronJobs do not have their earlier specs: $(billing get cronjobs --output=wide)"
+  billing patch cronjob deleted --patch='{"spec": {"schedule": "* * * * *"}}' >/dev/null
+  await_at_most $((60 + wait_seconds)) has_billing_jobs 1 || wrong "the CronJob that came back does not run at its next time."
+  billing delete cronjobs --all >/dev/null
+}
+
+billing() { kubectl --namespace=billing "$@"; }
+
+has_billing_jobs() { [[ $(billing get jobs --output=name | wc -l) == "$1" ]]; } # COUNT
+
+has_no_active_run() { [[ -z $(billing get cronjobs --output='jsonpath={.items[*].status.active}') ]]; }
 
 # A watch that resumes skips the rest of the revision that it saw last, so objects must not share one.
 undo_under_cut_watch() {

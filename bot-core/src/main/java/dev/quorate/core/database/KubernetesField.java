@@ -1,9 +1,15 @@
 package dev.quorate.core.database;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.StringJoiner;
 
 /// A stored Kubernetes object or a field of it, as protobuf or as JSON. A field is named for both, by its number and
 /// its name. One that is absent is empty.
@@ -55,6 +61,53 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
 
     boolean isEmpty() {
         return isJson ? splitJson().isEmpty() : !bytes.hasRemaining();
+    }
+
+    /// Returns a copy in which this field has that value, or is absent if the value is [#EMPTY]. Of protobuf, it keeps
+    /// only texts and messages.
+    KubernetesField with(int number, String name, KubernetesField value) {
+        if (isJson || value.isJson) {
+            return withJson('"' + name + '"', KeyValueFields.toText(value.bytes));
+        }
+        var copy = new ByteArrayOutputStream();
+        ProtobufFields.parse(bytes, false, (field, kept) -> {
+            if (field != number) {
+                ProtobufFields.writeBytes(copy, field, kept);
+            }
+        });
+        if (value.bytes.hasRemaining()) {
+            ProtobufFields.writeBytes(copy, number, value.bytes);
+        }
+        return new KubernetesField(ByteBuffer.wrap(copy.toByteArray()), false);
+    }
+
+    private KubernetesField withJson(String quotedName, String value) {
+        var fields = new LinkedHashMap<String, String>();
+        var parts = splitJson();
+        for (var at = 0; at + 1 < parts.size(); at += 2) {
+            fields.put(KeyValueFields.toText(parts.get(at).bytes), KeyValueFields.toText(parts.get(at + 1).bytes));
+        }
+        fields.compute(quotedName, (_, _) -> value.isEmpty() ? null : value);
+        var text = new StringJoiner(",", "{", "}");
+        fields.forEach((name, content) -> text.add(name + ":" + content));
+        return new KubernetesField(StandardCharsets.ISO_8859_1.encode(text.toString()), true);
+    }
+
+    /// Kubernetes stores a time in whole seconds.
+    static KubernetesField ofTime(Instant time, boolean isJson) {
+        var message = new ByteArrayOutputStream();
+        ProtobufFields.writeNumber(message, 1, time.getEpochSecond());
+        var quoted = StandardCharsets.ISO_8859_1.encode("\"" + time.truncatedTo(ChronoUnit.SECONDS) + "\"");
+        return new KubernetesField(isJson ? quoted : ByteBuffer.wrap(message.toByteArray()), isJson);
+    }
+
+    /// Returns the start of 1970 for a time that is absent or cannot be read.
+    Instant time() {
+        try {
+            return isJson ? Instant.parse(text()) : Instant.ofEpochSecond(number(1, "seconds"));
+        } catch (DateTimeException _) {
+            return Instant.EPOCH;
+        }
     }
 
     /// Returns the elements of an array, or the names and values of an object in turn. The API server writes no blanks.

@@ -2,6 +2,7 @@ package dev.quorate.core.database;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -62,9 +63,8 @@ public record KubernetesValue(ByteBuffer value) {
                 .toList();
     }
 
-    /// False if either is encrypted.
     public boolean hasSpecOf(KubernetesValue other) {
-        return !isEncrypted() && !other.isEncrypted() && spec().equals(other.spec());
+        return spec().equals(other.spec());
     }
 
     /// Returns the start of an encrypted value, which names the provider and the key.
@@ -113,6 +113,59 @@ public record KubernetesValue(ByteBuffer value) {
         var policy = spec().get(10, "persistentVolumeClaimRetentionPolicy").get(2, "whenScaled");
         var first = spec().get(11, "ordinals").number(1, "start");
         return policy.text().equals("Delete") && (ordinal < first || ordinal >= first + spec().number(1, "replicas"));
+    }
+
+    /// Whether this Job has ended. Kubernetes starts no pod for such a one.
+    public boolean isFinishedJob() {
+        return status().list(1, "conditions").stream()
+                .filter(condition -> condition.get(2, "status").text().equals("True"))
+                .map(condition -> condition.get(1, "type").text())
+                .anyMatch(List.of("Complete", "Failed")::contains);
+    }
+
+    /// Whether this pod is meant to run once, and has not ended.
+    public boolean isUnfinishedPod() {
+        return List.of("Never", "OnFailure")
+                        .contains(spec().get(3, "restartPolicy").text())
+                && !List.of("Succeeded", "Failed")
+                        .contains(status().get(1, "phase").text());
+    }
+
+    /// Returns the time after which this CronJob makes up for a missed run.
+    public Instant lastScheduleTime() {
+        return status().get(4, "lastScheduleTime").time();
+    }
+
+    public KubernetesValue withLastScheduleTime(Instant time) {
+        return withStatus(status().with(4, "lastScheduleTime", KubernetesField.ofTime(time, object().isJson())));
+    }
+
+    /// Keeps its own status if the other is stored in another format.
+    public KubernetesValue withStatusOf(KubernetesValue other) {
+        return object().isJson() == other.object().isJson() ? withStatus(other.status()) : this;
+    }
+
+    /// Whether the two are equal apart from their status, and from the note of who has written which field.
+    public boolean differsOnlyInStatus(KubernetesValue other) {
+        return withoutStatus().equals(other.withoutStatus());
+    }
+
+    private KubernetesField withoutStatus() {
+        return object().with(3, "status", KubernetesField.EMPTY)
+                .with(1, "metadata", metadata().with(17, "managedFields", KubernetesField.EMPTY));
+    }
+
+    private KubernetesValue withStatus(KubernetesField status) {
+        var object = object().with(3, "status", status);
+        if (object.isJson()) {
+            return new KubernetesValue(object.bytes());
+        }
+        var envelope = KeyValueFields.toText(envelope().with(2, "raw", object).bytes());
+        return new KubernetesValue(StandardCharsets.ISO_8859_1.encode(PROTOBUF_START + envelope));
+    }
+
+    private KubernetesField status() {
+        return object().get(3, "status");
     }
 
     private KubernetesField metadata() {

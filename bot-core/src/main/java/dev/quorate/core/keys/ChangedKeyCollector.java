@@ -69,7 +69,7 @@ final class ChangedKeyCollector {
             differences.forEach(this::decideAbsent);
             before.source().scan(selection, this::isWritten, this::copyEarlierValue);
         }
-        var selected = copier.select(key -> mayPutBack(changedObjects.contains(KeyNameSet.hash(key))));
+        var selected = copier.select(key -> mayPutBack(changedObjects.contains(KeyNameSet.hash(key))), false);
         var reverted = new DeletedKeys.Reverted(
                 after.revision(),
                 copier.countUndone(ChangeKind.DELETED),

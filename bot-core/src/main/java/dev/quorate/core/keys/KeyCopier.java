@@ -8,6 +8,7 @@ import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,6 +27,7 @@ final class KeyCopier {
 
     private final KeyValueReader etcd;
     private final KeyFileWriter file;
+    private final Instant now;
     private final KubernetesInspector objects;
     private final SortedSet<String> firstNames = new TreeSet<>();
 
@@ -41,9 +43,10 @@ final class KeyCopier {
     /// The plan's file, and sentences on the Kubernetes objects that it lacks.
     record Selected(DeletedKeys.Copy copy, List<String> unsafeObjects) {}
 
-    KeyCopier(KeySelection selection, KeyValueReader etcd, KeyFileWriter file) {
+    KeyCopier(KeySelection selection, KeyValueReader etcd, KeyFileWriter file, Instant now) {
         this.etcd = etcd;
         this.file = file;
+        this.now = now;
         objects = new KubernetesInspector(selection, etcd);
     }
 
@@ -101,7 +104,7 @@ final class KeyCopier {
 
     /// Ends the copying, and drops the Kubernetes objects that are not safe to write. `isStillWanted` is asked for the
     /// name of each other object.
-    Selected select(Predicate<String> isStillWanted) throws IOException {
+    Selected select(Predicate<String> isStillWanted, boolean mayRepeatWork) throws IOException {
         try (var copied = file.open()) {
             var chosen = new BitSet();
             for (var number = 0; number < copied.size(); number++) {
@@ -109,7 +112,8 @@ final class KeyCopier {
                     choose(number, copied, chosen);
                 }
             }
-            var unsafe = new KubernetesGuard(etcd, copied::read, true)
+            KubernetesGuard.Changes changes = number -> copied.read(number).keepProgress(now);
+            var unsafe = new KubernetesGuard(etcd, changes, true, mayRepeatWork)
                     .writeSafe(copied.listObjects(), (number, change) -> {
                         if (isStillWanted.test(change.name())) {
                             choose(number, copied, chosen);
@@ -118,7 +122,7 @@ final class KeyCopier {
                         return chosen.get(number);
                     });
             return new Selected(
-                    chosen.cardinality() == keys ? file.commit(keys) : file.commitPart(copied, chosen), unsafe);
+                    copied.listObjects().isEmpty() ? file.commit(keys) : file.commitPart(changes, chosen), unsafe);
         }
     }
 

@@ -15,6 +15,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,13 +63,10 @@ final class KeyFile implements Closeable {
                     .isPresent();
         }
 
-        /// Returns the replaced value for the undo of a finished run. An overwrite keeps the key's revision of
-        /// creation, so by that revision an encrypted object would pass for the one that has replaced it.
-        Optional<KeyValueFields> replacedForUndo() {
-            return replacesOtherObject()
-                    ? replaced.map(stored -> new KeyValueFields(
-                            stored.key(), written.orElseThrow().createRevision(), 0, 0, stored.value(), 0))
-                    : replaced;
+        Change keepProgress(Instant now) {
+            return findWrittenObject()
+                    .map(object -> new Change(replaced, Optional.of(object.keepProgress(findReplacedObject(), now))))
+                    .orElse(this);
         }
 
         Change reversed() {

@@ -93,11 +93,11 @@ final class KeyFileWriter implements Closeable {
         return new DeletedKeys.Copy(path.toString(), sha256(), keys, writtenBytes);
     }
 
-    /// Commits another file in place of this one, which has only these keys of the opened one.
-    DeletedKeys.Copy commitPart(KeyFile opened, BitSet numbers) throws IOException {
+    /// Commits another file in place of this one, which has only the changes with these numbers.
+    DeletedKeys.Copy commitPart(KubernetesGuard.Changes changes, BitSet numbers) throws IOException {
         try (var part = new KeyFileWriter(folder, cancel)) {
             for (var number : numbers.stream().toArray()) {
-                var change = opened.read(number);
+                var change = changes.read(number);
                 if (change.replaced().isPresent()) {
                     part.addReplaced(change.replaced().get());
                 }

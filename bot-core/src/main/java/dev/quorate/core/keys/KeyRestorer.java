@@ -158,8 +158,13 @@ public final class KeyRestorer {
             }
         }
 
+        // Only the plan for a single key can have such an object on its card.
+        var mayRepeatWork = file.size() == 1;
         var guard = new KubernetesGuard(
-                etcd, number -> undone.isPresent() ? file.read(number).reversed() : file.read(number), false);
+                etcd,
+                number -> undone.isPresent() ? file.read(number).reversed() : file.read(number),
+                false,
+                mayRepeatWork);
         var leftOut = guard.writeSafe(
                 file.listObjects().stream().filter(this::isPending).toList(), (number, _) -> {
                     while (isPending(number)) {

@@ -11,6 +11,7 @@ import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import java.util.function.Function;
 /// deleted snapshot can then no longer take them away. It changes nothing in the cluster.
 ///
 /// - `cancel`: also ends the copying when the bot's disk gets short
-public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept, Cancellation cancel) {
+/// - `at`: the time of the request
+public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept, Cancellation cancel, Instant at) {
 
     public static final String NARROW_REQUEST = "Ask for a longer prefix, and then for the next one.";
 
@@ -93,7 +95,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
                     new PastKeys(0, Optional.empty(), "my copy of what that run has replaced", List.of(), source);
             return stage(
                     request,
-                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replacedForUndo)),
+                    state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::replaced)),
                     state.apply(file.toSource(journal::mayBeWritten, KeyFile.Change::written)));
         }
     }
@@ -123,7 +125,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
         var meant = named.isPresent() || container.isPresent() ? typed : typed.asPrefix();
         var selection = container.orElse(KeySelection.of(meant));
         try (var file = new KeyFileWriter(kept.folder(), cancel)) {
-            return new ChangedKeyCollector(request, selection, new KeyCopier(selection, etcd, file))
+            return new ChangedKeyCollector(request, selection, new KeyCopier(selection, etcd, file, at))
                     .copy(meant, before.withWarnings(after.warnings()), after, now);
         }
     }
@@ -185,11 +187,12 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
 
     private Attempt copy(KeyPattern pattern, KeySelection selection, PastKeys keys) throws IOException {
         try (var file = new KeyFileWriter(kept.folder(), cancel)) {
-            var copier = new KeyCopier(selection, etcd, file);
+            var copier = new KeyCopier(selection, etcd, file, at);
             var collector = new AbsentKeyCollector(selection, etcd, copier);
             keys.source().scan(selection, collector);
+            var isOneKey = !selection.pattern().isPrefix();
             return new Finished(copier.finish(
-                    copier.select(_ -> true), pattern, keys, collector.countExisting(), Optional.empty()));
+                    copier.select(_ -> true, isOneKey), pattern, keys, collector.countExisting(), Optional.empty()));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Decides which Kubernetes objects of a [KeyFile] are written, and in which order. No write may make Kubernetes delete
-/// or orphan something that is alive:
+/// or orphan something that is alive, or do work again:
 ///
 /// 1. No object is deleted.
 /// 2. An object that was created again is another object. Only a [replaceable][KubernetesObject#isReplaceable] one
@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /// 4. An absent object comes back only after its owner.
 /// 5. A volume that Kubernetes may reclaim is written only after its claim.
 /// 6. No StatefulSet is written that would delete the claims of a live pod.
+/// 7. No live object is replaced if its owners, or those of the earlier value, are encrypted.
+/// 8. An object that may repeat its work comes back only if people restore its very key.
 ///
 /// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
 /// because an earlier release may have made the plan.
@@ -46,8 +48,20 @@ final class KubernetesGuard {
         RECREATED("The following were created again, and stay as they are, because Kubernetes would delete what belongs"
                 + " to them"),
         HIDDEN_OWNER(
-                "The following were created again, and stay as they are, because they are encrypted, and may have had"
-                        + " an owner that is gone. If one has no owner, delete it with kubectl, and ask again"),
+                "The following keep their values, because they are encrypted, and Kubernetes would delete one whose"
+                        + " earlier owner is gone",
+                "To get one back, save the live one with `kubectl get -o yaml`, remove it with `kubectl delete"
+                        + " --cascade=orphan`, and ask `restore keys` for its key. If it vanishes again, apply your"
+                        + " copy."),
+        HIDDEN_VALUE(
+                "The following keep their values, because they are encrypted, so I cannot check their owners or their"
+                        + " status",
+                "Apply their earlier manifests with kubectl."),
+        ONLY_STATUS("The following keep their values, because only their status has changed"),
+        REPEATS_WORK(
+                "The following are left out, because they could do their work a second time",
+                "If one is to run again, ask `restore keys` for its own key."),
+        EARLIER_RUN("The following keep their values, because they could repeat their last run", "Ask again."),
         DELETES_CLAIMS("The following are left out, because they could scale down, and delete the claims of live pods"),
         HARMFUL_VALUE(
                 "The following keep their values, because earlier ones could cost them their owners, pods or volumes"),
@@ -61,9 +75,15 @@ final class KubernetesGuard {
         HIDDEN_CLAIM("The following are left out, because they are encrypted, and Kubernetes may erase their disks");
 
         private final String words;
+        private final String wayOut;
 
         Hazard(String words) {
+            this(words, "");
+        }
+
+        Hazard(String words, String wayOut) {
             this.words = words;
+            this.wayOut = wayOut;
         }
     }
 
@@ -81,6 +101,7 @@ final class KubernetesGuard {
     private final KeyValueReader etcd;
     private final Changes changes;
     private final boolean isDryRun;
+    private final boolean mayRepeatWork;
     private final LiveObjects alive = new LiveObjects();
     private final LiveObjects returned = new LiveObjects();
     private final Map<Integer, LeftOut> leftOut = new HashMap<>();
@@ -91,10 +112,11 @@ final class KubernetesGuard {
     /// The claims that a dry run would have written, by their keys.
     private final Map<String, KeyValueFields> plannedClaims = new HashMap<>();
 
-    KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun) {
+    KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun, boolean mayRepeatWork) {
         this.etcd = etcd;
         this.changes = changes;
         this.isDryRun = isDryRun;
+        this.mayRepeatWork = mayRepeatWork;
     }
 
     /// Passes the safe ones of these objects to the writer. Returns a sentence for each reason to leave out others.
@@ -129,7 +151,11 @@ final class KubernetesGuard {
                 .forEach(one -> byHazard.computeIfAbsent(one.hazard(), _ -> new KindCounts())
                         .add(one.kind()));
         return byHazard.entrySet().stream()
-                .flatMap(one -> one.getValue().describe(one.getKey().words).stream())
+                .flatMap(one -> one
+                        .getValue()
+                        .describe(one.getKey().words)
+                        .map(kinds -> (kinds + " " + one.getKey().wayOut).strip())
+                        .stream())
                 .toList();
     }
 
@@ -191,8 +217,10 @@ final class KubernetesGuard {
         Optional<Hazard> hazard;
         if (present == null) {
             hazard = checkReturn(written);
+        } else if (written.value().isEncrypted() || present.value().isEncrypted()) {
+            hazard = Optional.of(written.isReplaceable() ? Hazard.HIDDEN_OWNER : Hazard.HIDDEN_VALUE);
         } else if (written.isSameAs(present)) {
-            hazard = isHarmfulValue(written, present) ? Optional.of(Hazard.HARMFUL_VALUE) : Optional.empty();
+            hazard = checkEdit(written, present);
         } else {
             hazard = checkReplacement(written, present);
         }
@@ -203,6 +231,12 @@ final class KubernetesGuard {
     }
 
     private Optional<Hazard> checkReturn(KubernetesObject object) {
+        return checkOwner(object)
+                .or(() ->
+                        object.mayRepeatWork() && !mayRepeatWork ? Optional.of(Hazard.REPEATS_WORK) : Optional.empty());
+    }
+
+    private Optional<Hazard> checkOwner(KubernetesObject object) {
         if (object.value().listOwners().isEmpty() || returned.hasOwnerOf(object)) {
             return Optional.empty();
         }
@@ -213,12 +247,20 @@ final class KubernetesGuard {
     }
 
     private Optional<Hazard> checkReplacement(KubernetesObject written, KubernetesObject present) {
-        if (!written.isReplaceable() || !haveSameOwners(written, present) || alive.hasObjectOwnedBy(present)) {
-            return Optional.of(Hazard.RECREATED);
+        var givesWay = written.isReplaceable() && haveSameOwners(written, present) && !alive.hasObjectOwnedBy(present);
+        return givesWay ? Optional.empty() : Optional.of(Hazard.RECREATED);
+    }
+
+    private static Optional<Hazard> checkEdit(KubernetesObject written, KubernetesObject present) {
+        var earlier = written.value();
+        if (written.hasProgressInStatus() && earlier.differsOnlyInStatus(present.value())) {
+            return Optional.of(Hazard.ONLY_STATUS);
         }
-        return written.value().isEncrypted() && alive.mayHaveReplacedOwner(written, present)
-                ? Optional.of(Hazard.HIDDEN_OWNER)
-                : Optional.empty();
+        if (written.is(KubernetesObject.CRON_JOBS)
+                && earlier.lastScheduleTime().isBefore(present.value().lastScheduleTime())) {
+            return Optional.of(Hazard.EARLIER_RUN);
+        }
+        return isHarmfulValue(written, present) ? Optional.of(Hazard.HARMFUL_VALUE) : Optional.empty();
     }
 
     private static boolean isHarmfulValue(KubernetesObject written, KubernetesObject present) {
@@ -228,9 +270,7 @@ final class KubernetesGuard {
         var earlier = written.value();
         var now = present.value();
         if (written.is(KubernetesObject.CLAIMS)) {
-            return earlier.isEncrypted()
-                    || now.isEncrypted()
-                    || !earlier.findClaimedVolume().equals(now.findClaimedVolume());
+            return !earlier.findClaimedVolume().equals(now.findClaimedVolume());
         }
         return written.is(KubernetesObject.VOLUMES)
                 && (!earlier.findClaim().equals(now.findClaim()) || (now.isRetained() && !earlier.isRetained()));

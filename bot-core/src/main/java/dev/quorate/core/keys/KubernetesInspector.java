@@ -29,7 +29,7 @@ final class KubernetesInspector {
     private static final int MAX_OBJECTS_READ = 5000;
 
     private static final Set<String> WORKLOADS =
-            Set.of("deployments", "statefulsets", "daemonsets", "replicasets", "controllers", "jobs", "cronjobs");
+            Set.of("deployments", "statefulsets", "daemonsets", "replicasets", "controllers");
 
     /// The objects of one kind that one key has encrypted.
     private record Encryption(String folder, String header) {}
@@ -53,11 +53,12 @@ final class KubernetesInspector {
     private final Set<String> serviceFolders = new HashSet<>();
     private final Set<String> addresses = new HashSet<>();
     private final KindCounts replaced = new KindCounts();
+    private final KindCounts repeatingWork = new KindCounts();
+    private final KindCounts schedules = new KindCounts();
     private final KindCounts startingPods = new KindCounts();
     private final KindCounts changingPods = new KindCounts();
     private final KindCounts losingParts = new KindCounts();
     private final KindCounts customResources = new KindCounts();
-    private boolean replacesEncrypted;
     private long objects;
     private long owned;
     private long volumes;
@@ -107,7 +108,10 @@ final class KubernetesInspector {
                 present.isPresent() && !object.value().hasSpecOf(present.get().value());
         if (change.replacesOtherObject()) {
             replaced.add(object.kind());
-            replacesEncrypted |= object.value().isEncrypted();
+        } else if (present.isEmpty() && object.mayRepeatWork()) {
+            repeatingWork.add(object.kind());
+        } else if (object.is(KubernetesObject.CRON_JOBS)) {
+            schedules.add(object.kind());
         } else if (object.isCustom()) {
             customResources.add(object.kind());
         } else if (object.isAnyOf(WORKLOADS) && present.isEmpty()) {
@@ -121,19 +125,18 @@ final class KubernetesInspector {
 
     /// Returns what controllers and applications do with the written objects.
     private List<String> describeReactions() {
-        var hiddenOwner =
-                replacesEncrypted ? " Kubernetes deletes an encrypted one if it had an owner that is gone." : "";
         return Stream.of(
                         replaced.describe("The following were created again, and are replaced by the earlier ones")
                                 .map(kinds -> kinds + " Applications then read the earlier contents, such as an old"
-                                        + " password." + hiddenOwner),
+                                        + " password."),
+                        repeatingWork.describe("The following can run at once, even if their work is already done"),
                         changingPods.describe(
                                 "The following get an earlier spec, so Kubernetes replaces or removes pods"),
                         losingParts.describe(
                                 "The following get an earlier spec, which may drop a load balancer, or fields and"
                                         + " versions of live objects"),
                         startingPods
-                                .describe("The following start pods again, which repeat any unfinished work")
+                                .describe("The following start pods again")
                                 .map(kinds -> kinds + " If the pods keep vanishing, restart kube-controller-manager,"
                                         + " which remembers deleted owners."),
                         customResources.describe(
@@ -163,6 +166,9 @@ final class KubernetesInspector {
 
     List<String> readWarnings() throws IOException {
         var warnings = new ArrayList<>(describeReactions());
+        schedules
+                .describe("The following run next at their scheduled time, and make up for no missed run")
+                .ifPresent(warnings::add);
         var unreadable = 0L;
         for (var one : encrypted.entrySet()) {
             unreadable += isInUse(one.getKey()) ? 0 : one.getValue();

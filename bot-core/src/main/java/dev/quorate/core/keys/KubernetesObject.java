@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.KubernetesKeys;
 import dev.quorate.core.database.CrdKeys;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ public record KubernetesObject(KeyValueFields stored) {
 
     static final String CLAIMS = "persistentvolumeclaims";
     static final String VOLUMES = "persistentvolumes";
+    static final String CRON_JOBS = "cronjobs";
 
     /// Kubernetes stores Services under `services/specs/`.
     static final String SERVICES = "specs";
@@ -91,8 +93,8 @@ public record KubernetesObject(KeyValueFields stored) {
                 .orElse("other");
     }
 
-    /// An object that was deleted and created again has another UID. Where that is encrypted, the key's revision of
-    /// creation decides, which also changes when the same object is restored.
+    /// An object that was deleted and created again has another UID. Where that cannot be read, the key's revision
+    /// of creation decides.
     boolean isSameAs(KubernetesObject other) {
         var isHidden = value().uid().isEmpty() || other.value().uid().isEmpty();
         return isHidden
@@ -108,6 +110,32 @@ public record KubernetesObject(KeyValueFields stored) {
 
     public boolean isNeverOverwritten() {
         return isAnyOf(NEVER_OVERWRITTEN);
+    }
+
+    /// Whether Kubernetes may do work a second time if this object comes back. It may have finished that work between
+    /// the object's moment and its deletion.
+    boolean mayRepeatWork() {
+        if (value().isEncrypted()) {
+            return isAnyOf(Set.of("jobs", "pods", CRON_JOBS));
+        }
+        return is("jobs") ? !value().isFinishedJob() : is("pods") && value().isUnfinishedPod();
+    }
+
+    /// Whether its status may be all that says which work is done, as for a backup that an operator has made.
+    boolean hasProgressInStatus() {
+        return !value().isEncrypted() && (is(CRON_JOBS) || isCustom());
+    }
+
+    /// Returns this earlier object as a plan writes it. It gets the status of the live one, so that no work is done
+    /// again. A CronJob also counts its runs from now, or Kubernetes would at once start the last one that it seems to
+    /// have missed.
+    KeyValueFields keepProgress(Optional<KubernetesObject> present, Instant now) {
+        if (!hasProgressInStatus()) {
+            return stored;
+        }
+        var kept = present.map(live -> value().withStatusOf(live.value())).orElse(value());
+        var written = is(CRON_JOBS) ? kept.withLastScheduleTime(now) : kept;
+        return new KeyValueFields(stored.key(), stored.createRevision(), 0, 0, written.value(), 0);
     }
 
     static String lastSegment(String key) {

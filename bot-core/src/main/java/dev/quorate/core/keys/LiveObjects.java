@@ -10,9 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Who owns whom among some Kubernetes objects that are alive. It keeps no value.
@@ -33,11 +31,6 @@ final class LiveObjects {
     /// The owners that these objects name, by their paths.
     private final Map<String, Set<KubernetesValue.Owner>> owners = new HashMap<>();
 
-    /// By namespace, the revisions at which its custom resources and its ServiceAccounts were created.
-    private final Map<String, NavigableSet<Long>> customResources = new HashMap<>();
-
-    private final Map<String, NavigableSet<Long>> accounts = new HashMap<>();
-
     /// Adds the objects under the prefix that have one of these names, or lie in one of these namespaces. An owner's
     /// key does not follow from its kind, so this lists the names of all keys.
     void read(KeyValueReader etcd, String prefix, Set<String> names, Set<String> namespaces) throws IOException {
@@ -56,11 +49,6 @@ final class LiveObjects {
         for (var owner : object.value().listOwners()) {
             owners.computeIfAbsent(object.namespace() + "/" + owner.name(), _ -> new HashSet<>())
                     .add(owner);
-        }
-        if (object.isCustom() || object.is("serviceaccounts")) {
-            (object.isCustom() ? customResources : accounts)
-                    .computeIfAbsent(object.namespace(), _ -> new TreeSet<>())
-                    .add(object.stored().createRevision());
         }
     }
 
@@ -88,19 +76,5 @@ final class LiveObjects {
 
     boolean hasObjectOwnedBy(KubernetesObject object) {
         return owners.getOrDefault(pathOf(object), Set.of()).stream().anyMatch(identify(object)::is);
-    }
-
-    /// An encrypted object hides its owner. Operators own most Secrets that have one, so a custom resource that was
-    /// created between the two objects may have replaced that owner. So may a ServiceAccount, for a token.
-    boolean mayHaveReplacedOwner(KubernetesObject earlier, KubernetesObject present) {
-        return hasCreationBetween(customResources, earlier, present)
-                || (present.name().contains("token") && hasCreationBetween(accounts, earlier, present));
-    }
-
-    private static boolean hasCreationBetween(
-            Map<String, NavigableSet<Long>> byNamespace, KubernetesObject earlier, KubernetesObject present) {
-        var created = byNamespace.get(present.namespace());
-        var next = created == null ? null : created.higher(earlier.stored().createRevision());
-        return next != null && next < present.stored().createRevision();
     }
 }

@@ -368,7 +368,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var cancel = ports.cancelIfDiskLow(0, this::requireLeadingBot);
             var finder = new PastKeysFinder(found.known(), found.fetcher(), found.changeLog(), request, cancel);
             var kept = new KeptKeys(KeyFolder.beside(ports.folder()), request.cluster() + " " + request.words());
-            return work.stage(new KeyStager(finder, request.etcd(), kept, cancel));
+            return work.stage(new KeyStager(finder, request.etcd(), kept, cancel, clock.now()));
         } finally {
             stagingKeys.unlock();
             activeRestores.decrementAndGet();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,41 @@ final class KubernetesValueTest {
         assertThat(volume.findClaim()).contains(new KubernetesValue.Claim(claim.namespace(), "data", claim.uid()));
         assertThat(volume.isRetained()).isFalse();
         assertThat(claim.findClaimedVolume()).contains("second");
+    }
+
+    private static String field(int number, String content) {
+        return "" + (char) (number << 3 | 2) + (char) content.length() + content;
+    }
+
+    private static KubernetesValue protobuf(String spec, String status) {
+        var object = field(1, field(5, "uid")) + field(2, spec) + field(3, status);
+        return of("k8s\0" + field(1, field(2, "Kind")) + field(2, object));
+    }
+
+    @Test
+    void a_cronjob_in_protobuf_gets_the_live_jobs_and_another_last_run() {
+        var jobs = field(1, "first") + field(1, "second");
+        var earlier = protobuf(field(1, "@daily"), field(4, "\b\1"));
+        var live = protobuf(field(1, "@hourly"), jobs + field(4, "\b\2"));
+
+        var written = earlier.withStatusOf(live).withLastScheduleTime(Instant.ofEpochSecond(3, 500));
+
+        assertThat(written).isEqualTo(protobuf(field(1, "@daily"), jobs + field(4, "\b\3")));
+        assertThat(written.lastScheduleTime()).isEqualTo(Instant.ofEpochSecond(3));
+        assertThat(written.differsOnlyInStatus(earlier)).isTrue();
+        assertThat(written.differsOnlyInStatus(live)).isFalse();
+    }
+
+    @Test
+    void protobuf_tells_whether_a_job_or_a_pod_has_finished() {
+        var failed = field(1, field(1, "Failed") + field(2, "True"));
+
+        assertThat(protobuf("", failed).isFinishedJob()).isTrue();
+        assertThat(protobuf("", "").isFinishedJob()).isFalse();
+        assertThat(protobuf(field(3, "Never"), field(1, "Running")).isUnfinishedPod())
+                .isTrue();
+        assertThat(protobuf(field(3, "Never"), field(1, "Failed")).isUnfinishedPod())
+                .isFalse();
     }
 
     @Test

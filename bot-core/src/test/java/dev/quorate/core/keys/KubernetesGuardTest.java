@@ -13,11 +13,14 @@ import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.rehearsal.InMemoryEtcd;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +35,8 @@ final class KubernetesGuardTest {
     private static final String SECRET = "secrets/shop/login";
     private static final String WIDGET = "example.com/widgets/shop/cart";
     private static final String ENCRYPTED = "k8s:enc:aescbc:v1:key1:";
+    private static final String CRON_JOB = "cronjobs/shop/bill";
+    private static final Instant NOW = Instant.parse("2027-01-08T12:30:00.5Z");
 
     @TempDir
     Path folder;
@@ -78,7 +83,7 @@ final class KubernetesGuardTest {
             }
         };
         return new KeyStager(
-                history, etcd, new KeptKeys(new KeyFolder(folder), "" + etcd.readRevision()), Cancellation.NEVER);
+                history, etcd, new KeptKeys(new KeyFolder(folder), "" + etcd.readRevision()), Cancellation.NEVER, NOW);
     }
 
     private RevertRequest request(String keys, Optional<String> to, boolean includesChanged) {
@@ -176,33 +181,141 @@ final class KubernetesGuardTest {
         assertThat(run(planRevert(SECRET))).isEmpty();
     }
 
-    @Test
-    void an_encrypted_secret_that_an_operator_may_own_is_not_replaced() throws IOException {
-        for (var installation : List.of("old", "new")) {
-            deleteAll();
-            etcd.put("/registry/" + SECRET, ENCRYPTED + installation);
-            put("serviceaccounts/shop/ci", "ServiceAccount", installation);
-            etcd.put("/registry/secrets/shop/ci-token", ENCRYPTED + installation);
-            etcd.put("/registry/secrets/shop/ci", ENCRYPTED + installation);
-            put(WIDGET, "Widget", installation);
-            etcd.put("/registry/secrets/shop/cart", ENCRYPTED + installation);
+    /// An orphaned Secret is the same object, and its earlier value names the owner that is gone.
+    @ParameterizedTest
+    @CsvSource({"true,true,false", "true,true,true", "true,false,false", "false,true,false"})
+    void an_encrypted_secret_comes_back_only_after_people_have_removed_the_live_one(
+            boolean wasEncrypted, boolean isEncrypted, boolean isRecreated) throws IOException {
+        var plain = "{\"kind\":\"Secret\",\"metadata\":{\"uid\":\"s\"}}";
+        etcd.put("/registry/" + SECRET, wasEncrypted ? ENCRYPTED + "old" : plain);
+        before = etcd.readRevision();
+        if (isRecreated) {
+            etcd.delete("/registry/");
         }
+        etcd.put("/registry/" + SECRET, isEncrypted ? ENCRYPTED + "new" : plain);
 
-        var plan = planRevert("secrets/");
-        assertThat(leftOut(plan)).contains("may have had an owner", "secrets (2)");
-        assertThat(run(plan)).containsExactly(SECRET, "secrets/shop/ci");
-        assertThat(run(planRevert("secrets/shop/cart"))).isEmpty();
+        var plan = planRevert(SECRET);
+        assertThat(plan.copy().keys()).isZero();
+        assertThat(leftOut(plan)).containsSubsequence("earlier owner is gone", "save the live one", "`restore keys`");
+
+        etcd.delete("/registry/");
+        assertThat(run(planRestore(SECRET))).containsExactly(SECRET);
     }
 
     @Test
-    void an_encrypted_object_is_known_by_its_creation_and_an_encrypted_volume_is_never_written() throws IOException {
-        List.of("deployments/shop/edited", "deployments/shop/recreated", VOLUME)
-                .forEach(key -> etcd.put("/registry/" + key, ENCRYPTED + "old"));
+    void nobody_is_told_to_delete_an_encrypted_deployment_and_an_encrypted_volume_is_never_written()
+            throws IOException {
+        List.of("deployments/shop/web", VOLUME).forEach(key -> etcd.put("/registry/" + key, ENCRYPTED + "old"));
         before = etcd.readRevision();
-        List.of("deployments/shop/recreated", VOLUME).forEach(key -> etcd.delete("/registry/" + key));
-        List.of("edited", "recreated").forEach(name -> etcd.put("/registry/deployments/shop/" + name, ENCRYPTED));
+        etcd.delete("/registry/" + VOLUME);
+        etcd.put("/registry/deployments/shop/web", ENCRYPTED);
 
-        assertThat(run(planRevert(""))).containsExactly("deployments/shop/edited");
+        var plan = planRevert("");
+        assertThat(plan.copy().keys()).isZero();
+        assertThat(leftOut(plan)).contains("earlier manifests").doesNotContain("kubectl delete");
+    }
+
+    private void putCronJob(String schedule, String lastRun) {
+        var status =
+                "'status':{'active':[{'name':'at-%1$s'}],'lastScheduleTime':'2027-01-%1$s:00Z'}".formatted(lastRun);
+        var written = ",'managedFields':[{'time':'" + lastRun + "'}]";
+        put(CRON_JOB, "CronJob", "c", written, ",'spec':{'schedule':'" + schedule + "'}," + status);
+    }
+
+    private String read(String key) throws IOException {
+        var stored = etcd.read("/registry/" + key, KeyValueReader.NOW).orElseThrow();
+        return StandardCharsets.UTF_8
+                .decode(stored.value().duplicate())
+                .toString()
+                .replace('"', '\'');
+    }
+
+    @Test
+    void a_cronjob_that_has_only_run_is_left_alone() throws IOException {
+        putCronJob("23 12 * * *", "07T12:23");
+        before = etcd.readRevision();
+        putCronJob("23 12 * * *", "08T12:23");
+
+        var plan = planRevert("");
+        assertThat(plan.copy().keys()).isZero();
+        assertThat(leftOut(plan)).contains("only their status has changed: CronJob (1).");
+    }
+
+    @Test
+    void an_edited_cronjob_gets_its_earlier_spec_and_repeats_no_run_and_neither_does_the_undo() throws IOException {
+        putCronJob("23 12 * * *", "07T12:23");
+        before = etcd.readRevision();
+        putCronJob("0 12 * * *", "08T12:00");
+
+        var plan = planRevert("");
+        assertThat(plan.warnings()).singleElement().asString().startsWith("The following run next");
+        run(plan);
+        assertThat(read(CRON_JOB))
+                .contains("'23 12 * * *'", "at-08T12:00", "'lastScheduleTime':'2027-01-08T12:30:00Z'");
+
+        assertThat(run(new Action.UndoRevertedKeys(
+                        plan.copy().path(), plan.copy().sha256())))
+                .isEmpty();
+        run(stager().stageUndo(request("", Optional.empty(), false), toAction(plan.copy()))
+                .keys());
+        assertThat(read(CRON_JOB)).contains("'0 12 * * *'", "'lastScheduleTime':'2027-01-08T12:30:00Z'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_deleted_cronjob_comes_back_and_repeats_no_run(boolean isRevert) throws IOException {
+        putCronJob("23 12 * * *", "07T12:23");
+        deleteAll();
+
+        run(isRevert ? planRevert("") : planRestore(""));
+        assertThat(read(CRON_JOB)).contains("'23 12 * * *'", "'lastScheduleTime':'2027-01-08T12:30:00Z'");
+    }
+
+    @Test
+    void a_custom_resource_gets_its_earlier_spec_and_keeps_its_status() throws IOException {
+        put(WIDGET, "Widget", "w", "", ",'spec':{'name':'old'},'status':{'phase':'New'}");
+        before = etcd.readRevision();
+        put(WIDGET, "Widget", "w", "", ",'spec':{'name':'new'},'status':{'phase':'Done'}");
+
+        run(planRevert(""));
+        assertThat(read(WIDGET)).endsWith("'old'},'status':{'phase':'Done'}}");
+        assertThat(planRevert("").copy().keys()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "jobs | 'status':{'active':1} | 0",
+                "jobs | 'status':{'conditions':[{'type':'Complete','status':'False'}]} | 0",
+                "jobs | 'status':{'conditions':[{'type':'Suspended','status':'True'}]} | 0",
+                "jobs | 'status':{'conditions':[{'type':'Complete','status':'True'}]} | 1",
+                "pods | 'spec':{'restartPolicy':'Never'},'status':{'phase':'Running'} | 0",
+                "pods | 'spec':{'restartPolicy':'OnFailure'},'status':{'phase':'Pending'} | 0",
+                "pods | 'spec':{'restartPolicy':'Never'},'status':{'phase':'Succeeded'} | 1",
+                "pods | 'spec':{'restartPolicy':'Always'},'status':{'phase':'Running'} | 1",
+                "jobs | | 0",
+                "pods | | 0",
+                "cronjobs | | 0"
+            })
+    void unfinished_or_encrypted_work_comes_back_only_if_its_own_key_is_restored(
+            String resource, @Nullable String fields, int written) throws IOException {
+        var key = resource + "/shop/bill";
+        if (fields == null) {
+            etcd.put("/registry/" + key, ENCRYPTED);
+        } else {
+            put(key, "Any", "w", "", "," + fields);
+        }
+        deleteAll();
+
+        assertThat(List.of(planRevert(key), planRestore(""), planRestore("namespaces/shop")))
+                .allMatch(plan -> plan.copy().keys() == written);
+        var chosen = planRestore(key);
+        assertThat(chosen.warnings())
+                .filteredOn(one -> one.contains("can run at once"))
+                .hasSize(1 - written);
+        assertThat(run(chosen)).containsExactly(key);
     }
 
     @Test
@@ -342,21 +455,6 @@ final class KubernetesGuardTest {
         assertThat(undo.someNames()).containsExactly("/registry/" + SECRET);
         assertThat(run(new Action.UndoRevertedKeys(copy.path(), copy.sha256()))).containsExactly(SECRET);
         assertThat(answer).contains("took 1 back", "The following stay", "PersistentVolumeClaim (1)");
-    }
-
-    @Test
-    void an_undo_knows_that_an_encrypted_secret_was_replaced_and_spares_what_that_owns_now() throws IOException {
-        for (var installation : List.of("old", "new")) {
-            deleteAll();
-            etcd.put("/registry/" + SECRET, ENCRYPTED + installation);
-        }
-        var run = toAction(planRevert("").copy());
-        run(run);
-        var request = request("", Optional.empty(), false);
-        assertThat(stager().stageUndo(request, run).keys().warnings()).anyMatch(one -> one.contains("replaced by"));
-
-        put("pods/shop/child", "Pod", "p", ownedBy("Secret", "login", "old"), "");
-        assertThat(run(stager().stageUndo(request, run).keys())).isEmpty();
     }
 
     @Test

@@ -149,7 +149,11 @@ final class RandomKeyRestoresTest {
             letClientWrite();
 
             var stager = new KeyStager(
-                    new HistoryFinder(etcd), etcd, new KeptKeys(new KeyFolder(folder), prefix), Cancellation.NEVER);
+                    new HistoryFinder(etcd),
+                    etcd,
+                    new KeptKeys(new KeyFolder(folder), prefix),
+                    Cancellation.NEVER,
+                    Instant.EPOCH);
             var keys = new KeyPattern(prefix, true);
             var request = new RevertRequest(
                     keys,
