@@ -41,16 +41,22 @@ story_advice_scaled_up() {
   await finds ''
 }
 
-# The rollout does not reach the old pod, so two clusters serve.
+# The rollout does not reach the old pod, so two clusters serve. With the policy OrderedReady, two held pods block each other.
 # Follows HOLD, SCALE_BACK.
 story_advice_scaled_up_alive() {
+  local blocks
   allow_repairs
+  make_ordered
   set_partition 1
   scale_lone_member_up
   await has_ready_line etcd-2
   await finds_among pods-not-members
   expect "$answer" 'member list'
-  paste_lines "$(all_commands_for pods-not-members)"
+  blocks=$(all_commands_for pods-not-members)
+  paste_lines "$(sed '/^echo Done )/q' <<<"$blocks")"
+  kubectl wait --for=condition=Ready=false --timeout="${wait_seconds}s" pod/etcd-1 pod/etcd-2 >/dev/null
+  paste_lines "$(sed '1,/^echo Done )/d' <<<"$blocks")"
+  [[ $(kubectl get pods --output=name) == pod/etcd-0 ]] || wrong "the added pods are still there: $(kubectl get pods)"
   await finds ''
 }
 
@@ -114,7 +120,7 @@ story_advice_old_volumes() {
   await has_ready_line etcd-0
   await finds_among revision-went-back
   paste_opening_holds
-  paste_lines "$(sed -n '/( set -eo/,/echo Done )/p' <<<"$answer")"
+  paste_lines "$(sed '1,/echo Done )/d' <<<"$answer" | sed -n '/( set -eo/,/echo Done )/p')"
   await finds ''
 }
 

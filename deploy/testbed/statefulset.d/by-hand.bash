@@ -25,14 +25,12 @@ story_hand_no_role() {
 # The rollout begins with the damaged pod, and waits for it.
 # Follows PAUSE_ROLLOUT.
 story_hand_rollout() {
-  local pause
   break_for_plan etcd-2 damage-database database-damaged
   kubectl rollout restart statefulset etcd >/dev/null
   follow_refusal 'replace member etcd-2' '"partition":3'
-  pause=$(grep partition <<<"$printed")
   await finds database-damaged
   replace etcd-2
-  paste_lines "${pause/:3/:0}"
+  set_partition 0
   await_rollout
 }
 
@@ -47,7 +45,7 @@ story_hand_image() {
   save_snapshot
   hold_by_hand etcd-1
   await refuses_with 'restore cluster from latest' =IMAGE
-  paste_lines "$(sed -n "s|=IMAGE|=$image|p" <<<"$printed")"
+  paste_lines "${printed/=IMAGE/=$image}"
   rebuild 'restore cluster from latest'
   set_partition 0
   await_rollout

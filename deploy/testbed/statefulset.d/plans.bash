@@ -242,6 +242,6 @@ is_updated_and_ready() { # POD
 # Pauses a pending rollout with the command that the refusal prints.
 can_replace_or_pauses() { # POD
   is_refused "replace member $1" '' || return 0
-  [[ $answer != *'rollout of the StatefulSet is pending'* ]] || paste_lines "$(grep -o 'kubectl .* patch statefulset [^`]*' <<<"$answer")"
+  [[ $answer != *'rollout of the StatefulSet is pending'* ]] || paste_lines "$(sed -n '/( set -eo/,/echo Done )/p' <<<"$answer")"
   return 1
 }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
@@ -367,14 +368,23 @@ public final class Advisor {
     /// A block that has replaced a pod fails if it is pasted a second time.
     private static boolean repeatsWorkOnPods(List<Cure> nextStep, List<Cure> own) {
         var printed = own.stream().flatMap(cure -> cure.lines().stream()).toList();
+        var held = own.stream()
+                .filter(PodWork.HOLD::isIn)
+                .flatMap(cure -> cure.podEffect().orElseThrow().pods().stream())
+                .toList();
         var work = nextStep.stream()
                 .filter(cure -> !cure.isCommand(BotCommand.DIAGNOSE))
                 .toList();
         return work.stream()
                         .allMatch(cure -> cure.podEffect().isPresent()
                                 && !cure.lines().isEmpty()
-                                && printed.containsAll(cure.lines()))
+                                && (printed.containsAll(cure.lines()) || isHoldOf(held, cure)))
                 && !work.isEmpty();
+    }
+
+    private static boolean isHoldOf(List<String> pods, Cure cure) {
+        return PodWork.HOLD.isIn(cure)
+                && pods.containsAll(cure.podEffect().orElseThrow().pods());
     }
 
     /// Whether `next` is this cure again, at most with an introduction.

@@ -4,6 +4,7 @@ import dev.quorate.core.finding.Cure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The one way in which advice says "stop etcd on this host".
@@ -44,7 +45,8 @@ public record StopAdvice(Address host, ClusterState seen) {
                         new Cure.ByHand("Wait until etcd has stopped. On " + host + ", " + work, lines));
     }
 
-    /// Returns these lines as commands of kubectl, if the host is a pod with a helper.
+    /// Returns these lines as commands of kubectl, if the host is a pod with a helper. No later pod has that
+    /// container, and each line runs only if the last one has succeeded.
     public Optional<List<String>> inHelper(List<String> lines) {
         return seen.pod(host)
                 .flatMap(pod -> pod.repair().containers().reversed().stream()
@@ -54,6 +56,8 @@ public record StopAdvice(Address host, ClusterState seen) {
                 .map(exec -> lines.stream()
                         .flatMap(line -> Stream.of(line.split("; ", -1)))
                         .map(exec::concat)
+                        .collect(Collectors.joining(" &&\n"))
+                        .lines()
                         .toList());
     }
 

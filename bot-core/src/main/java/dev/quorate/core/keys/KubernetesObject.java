@@ -126,9 +126,8 @@ public record KubernetesObject(KeyValueFields stored) {
         return !value().isEncrypted() && (is(CRON_JOBS) || isCustom());
     }
 
-    /// Returns this earlier object as a plan writes it. It gets the status of the live one, so that no work is done
-    /// again. A CronJob also counts its runs from now, or Kubernetes would at once start the last one that it seems to
-    /// have missed.
+    /// Returns this earlier object with the status of the live one, so that no work is done again. A CronJob also
+    /// counts its runs from now. Otherwise Kubernetes would at once start the last run that seems to be missing.
     KeyValueFields keepProgress(Optional<KubernetesObject> present, Instant now) {
         if (!hasProgressInStatus()) {
             return stored;

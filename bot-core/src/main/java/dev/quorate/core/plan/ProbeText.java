@@ -67,7 +67,8 @@ final class ProbeText {
             case Probe.Connection(_, var to) -> "Open TCP port " + to.port() + " on " + to.host() + ".";
             case Probe.Listener(var host, _) -> "Start etcd on " + host + ".";
             case Probe.PodRights _ ->
-                "Apply " + PodRepairFacts.ROLE_FILE + ", which `quorate init` writes, with all of its rules.";
+                "Apply " + PodRepairFacts.ROLE_FILE
+                        + " and my first Role, which `quorate init` writes, with all their rules.";
             case Probe.Admission(var action) ->
                 "Exempt my changes of the pod " + action.pod().name()
                         + " from that policy. If it only rejects the helper's image, name another one as"

@@ -68,8 +68,9 @@ record PodRepairLines(ClusterState seen) {
                     "add the missing pods to the Role in " + PodRepairFacts.ROLE_FILE));
         }
         if (pods.stream().anyMatch(pod -> pod.facts().storage() == PodStorage.UNCHECKED_CLAIM)) {
-            lines.add(ok("not checked: whether a claim's volume is a hostPath that is tied to no node. That needs the"
-                    + " ClusterRole in " + PodRepairFacts.ROLE_FILE));
+            lines.add(warn(
+                    "I may not read the PersistentVolumes, so I cannot tell whether the data follows its pod",
+                    "apply the ClusterRole that `quorate init` writes with my Role"));
         }
         if (!listUnreadConfigMaps().isEmpty()) {
             lines.add(warn(

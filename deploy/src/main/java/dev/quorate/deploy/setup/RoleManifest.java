@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean usesPortForward) {
     static final String FILE = "quorate-role.yaml";
 
+    /// The name of the cluster-wide objects has the namespace in it, so that two StatefulSets do not share them.
     String render() {
         return """
             # What Quorate needs to watch and diagnose the StatefulSet %2$s. No rule changes a Kubernetes object.
@@ -27,10 +28,26 @@ record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean uses
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-%2$s}
             subjects:
               - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
+            ---
+            # The rest lets the bot check that a volume follows its pod, and is kept when its claim is deleted.
+            # Only an administrator of the whole cluster can apply it.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: "quorate:%1$s:%2$s"}
+            rules:
+              - apiGroups: [""]
+                resources: [persistentvolumes]
+                verbs: [get]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: "quorate:%1$s:%2$s"}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "quorate:%1$s:%2$s"}
+            subjects:
+              - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
             """.formatted(layout.name().namespace(), layout.name().name(), renderRules());
     }
 
-    /// The name of the cluster-wide objects has the namespace in it, so that two StatefulSets do not share them.
     String renderRepairs() {
         return """
             # What Quorate needs to repair the pods of the StatefulSet %2$s, in addition to %4$s.
@@ -45,22 +62,6 @@ record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean uses
             kind: RoleBinding
             metadata: {name: quorate-repair-%2$s, namespace: "%1$s"}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-repair-%2$s}
-            subjects:
-              - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
-            ---
-            # The rest lets the bot check that a volume follows its pod, and is kept when a lost node's claim is deleted.
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: ClusterRole
-            metadata: {name: "quorate-repair:%1$s:%2$s"}
-            rules:
-              - apiGroups: [""]
-                resources: [persistentvolumes]
-                verbs: [get]
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: ClusterRoleBinding
-            metadata: {name: "quorate-repair:%1$s:%2$s"}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "quorate-repair:%1$s:%2$s"}
             subjects:
               - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
             """.formatted(layout.name().namespace(), layout.name().name(), renderRepairRules(), FILE);

@@ -25,12 +25,14 @@ final class PodRepairLinesTest {
     }
 
     @Test
-    void a_volume_that_may_not_be_read_is_named_as_not_checked_and_is_no_alarm() throws InterruptedException {
-        assertThat(check(cluster.allowRepairs())).noneMatch(line -> line.contains("not checked"));
+    void a_volume_that_may_not_be_read_is_a_warning_and_blocks_no_repair() throws InterruptedException {
+        assertThat(check(cluster.allowRepairs())).noneMatch(line -> line.contains("PersistentVolumes"));
 
         assertThat(check(new RecordedCluster("healthy").allowRepairs().forbid("/api/v1/persistentvolumes/")))
-                .allMatch(line -> line.startsWith("ok"))
-                .anyMatch(line -> line.contains("not checked") && line.contains("hostPath"));
+                .filteredOn(line -> !line.startsWith("ok"))
+                .singleElement()
+                .asString()
+                .containsSubsequence("warn", "PersistentVolumes", "apply the ClusterRole");
     }
 
     @Test

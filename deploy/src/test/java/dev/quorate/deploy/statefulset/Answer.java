@@ -7,12 +7,16 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What a person gets for a question or a request.
 ///
 /// - `shell`: the lines to paste, also those of findings whose turn has not come
 record Answer(String text, List<Finding> findings, List<String> shell) {
+    private static final Pattern CHANGE = Pattern.compile(
+            "kubectl.* (delete|scale|set image|annotate|rollout (restart|undo)|patch statefulset) |nodeAffinity");
+
     static Answer of(Report report) {
         var cures = report.findings().stream().flatMap(finding -> finding.plainCures().stream());
         return new Answer(report.text(), report.findings(), listShellLines(cures));
@@ -29,6 +33,11 @@ record Answer(String text, List<Finding> findings, List<String> shell) {
                 .as("commands that PodWork does not list")
                 .noneMatch(cure -> cure.podEffect().isEmpty()
                         && String.join(" ", cure.lines()).contains("kubectl"));
+        assertThat(byHand)
+                .as("changes that would also reach a later pod")
+                .noneMatch(
+                        cure -> CHANGE.matcher(String.join("\n", cure.lines())).find()
+                                && cure.lines().stream().noneMatch(line -> line.contains("{.metadata.uid}")));
         return byHand.stream().flatMap(cure -> cure.lines().stream()).toList();
     }
 

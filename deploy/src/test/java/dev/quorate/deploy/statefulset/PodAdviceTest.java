@@ -34,10 +34,27 @@ final class PodAdviceTest {
         assertThat(answer.finding(ADDED).cures())
                 .satisfiesExactly(
                         hold -> assertThat(hold.podEffect()).contains(PodWork.HOLD.on(List.of("etcd-1", "etcd-2"))),
-                        back -> assertThat(back.lines())
-                                .singleElement()
-                                .asString()
-                                .endsWith("--replicas=1"));
+                        back -> assertThat(String.join("\n", back.lines()))
+                                .containsSubsequence("--replicas=1", "delete pod etcd-1 etcd-2"));
+    }
+
+    @Test
+    void removesOnlyAddedPodsThatAreHeld() {
+        var finding = setReplicas(healthy.scaleToOne(), 3).diagnose().finding(ADDED);
+        var script = String.join("\n", finding.cures().getLast().lines());
+        var uid = ObservedPod.all(healthy.observe())
+                .findFirst()
+                .orElseThrow()
+                .facts()
+                .liveUid()
+                .orElseThrow();
+        var kubectl = "kubectl() { case \"$*\" in *uid}*) echo " + uid
+                + " ;; *image}*) echo %s ;; *) echo \"$*\" ;; esac; }\n";
+
+        assertThat(paste(kubectl.formatted("etcd:3.6") + script))
+                .contains("is not held")
+                .doesNotContain("scale");
+        assertThat(paste(kubectl.formatted("HELD-FOR-REPAIR") + script)).containsSubsequence("scale", "delete", "Done");
     }
 
     @Test
@@ -169,6 +186,9 @@ final class PodAdviceTest {
 
         assertThat(paste(kubectl.formatted("True") + script)).contains("has become ready");
         assertThat(paste(kubectl.formatted("False") + script)).contains("is gone, or belongs to another claim");
+        assertThat(paste(kubectl.formatted("; return 1") + script))
+                .contains("NOT done")
+                .doesNotContain("is gone");
     }
 
     @Test

@@ -266,7 +266,7 @@ final class PodCausesTest {
 
         var answer = cluster.diagnose();
         assertThat(answer.causesIn("etcd-2")).containsExactly("pod-missing");
-        assertThat(answer.shell()).singleElement().asString().endsWith("scale statefulset etcd --replicas=3");
+        assertThat(answer.script()).contains("scale statefulset etcd --replicas=3");
 
         cluster.etcd.remove("etcd-2");
         var afterRemoval = cluster.diagnose();

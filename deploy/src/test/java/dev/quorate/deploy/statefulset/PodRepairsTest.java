@@ -120,7 +120,7 @@ final class PodRepairsTest {
         var answer = hold("healthy").diagnose();
 
         assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-repair-unfinished");
-        assertThat(answer.shell()).singleElement().asString().endsWith("delete pod etcd-1");
+        assertThat(answer.script()).endsWith("delete pod etcd-1\necho Done )");
     }
 
     @Test
@@ -152,7 +152,7 @@ final class PodRepairsTest {
             cluster.etcd.silence(Silence.REFUSED, "etcd-2");
             assertThat(cluster.refuse(command).shell()).isEmpty();
         }
-        assertThat(hold("healthy").refuse(command).script()).endsWith("delete pod etcd-1");
+        assertThat(hold("healthy").refuse(command).script()).endsWith("delete pod etcd-1\necho Done )");
     }
 
     @Test
@@ -188,7 +188,7 @@ final class PodRepairsTest {
 
         var answer = cluster.refuse("restart member etcd-1");
         assertThat(answer.text()).contains("serves no client");
-        assertThat(answer.script()).endsWith("delete pod etcd-1");
+        assertThat(answer.script()).endsWith("delete pod etcd-1\necho Done )");
         assertThat(cluster.refuse("stop member etcd-1").shell()).isEmpty();
     }
 

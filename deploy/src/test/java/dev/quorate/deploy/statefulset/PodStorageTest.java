@@ -123,7 +123,6 @@ final class PodStorageTest {
         var answer = cluster.diagnose();
 
         assertThat(answer.finding("revision-went-back").plainCures().get(1).lines())
-                .singleElement()
                 .asString()
                 .contains("[\"node3\"]", "delete pod etcd-0");
         assertThat(answer.text()).containsSubsequence("If so:", "Tie the pod to node3", "If not:");
@@ -225,7 +224,7 @@ final class PodStorageTest {
         var answer = cluster.diagnose();
         assertThat(answer.text()).contains("hostPath");
 
-        var patch = parse("patch:" + answer.script().split("'", -1)[1]).withObject("/patch/spec/template/spec");
+        var patch = parse("patch:" + answer.script().split(" -p '|'\n", -1)[1]).withObject("/patch/spec/template/spec");
         cluster.editSpecs(spec -> spec.setAll(patch));
         assertThat(cluster.plan("restart members")).isInstanceOf(Plan.class);
     }

@@ -53,7 +53,7 @@ public final class AddedPodsDetector implements Detector {
             return Optional.empty();
         }
         var names = Amounts.list(added);
-        var cures = List.of(hold(added, pod), takeBack(set.replicas() - added.size(), pod));
+        var cures = List.of(hold(added, pod), takeBack(added, pod));
         var configure = PodWork.CONFIGURE_BOT.advise(
                 "Add them to `endpoints` in my configuration and to my Role, and restart me.");
         var isCertain = !pod.seen().lastMemberList().isEmpty();
@@ -80,29 +80,40 @@ public final class AddedPodsDetector implements Detector {
 
     /// Some charts add their new pods as members a little later, and a hold would then cost the quorum.
     private static Cure hold(List<String> added, ObservedPod pod) {
-        var words = "Hold the new pods now. That stops their etcd, and deletes nothing";
-        var holds = added.stream()
-                .map(name -> "set image pod/" + name + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
-        if (!pod.host().isUp()) {
-            return PodWork.HOLD
-                    .on(added)
-                    .advise(words + ":", holds.map(pod.set()::kubectl).toList());
+        var script = new KubectlScript(pod);
+        if (pod.host().isUp()) {
+            script.defineEtcdctl(pod)
+                    .add("q_list=$(q_etcdctl member list)")
+                    .require(
+                            "! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"",
+                            "A new pod has become a member. Nothing was changed. Ask diagnose again.");
         }
-        var script = new KubectlScript(pod)
-                .defineEtcdctl(pod)
-                .add("q_list=$(q_etcdctl member list)")
-                .require(
-                        "! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"",
-                        "A new pod has become a member. Nothing was changed. Ask diagnose again.");
-        holds.forEach(hold -> script.add("q_kubectl " + hold));
-        return script.toCure(PodWork.HOLD.on(added), words + ".");
+        added.forEach(name -> script.add(readImage(name, pod) + "; [ -z \"$q_image\" ] || q_kubectl set image pod/"
+                + name + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE));
+        return script.toCure(
+                PodWork.HOLD.on(added), "Hold the new pods now. That stops their etcd, and deletes nothing.");
     }
 
-    private static Cure takeBack(int replicas, ObservedPod pod) {
-        return pod.kubectl(
-                PodWork.SCALE_BACK,
-                "If they are held, take the whole change back, as `helm rollback` does. The cluster will lack what"
-                        + " clients wrote to them. If only the size was changed:",
-                "scale statefulset " + pod.set().name().name() + " --replicas=" + replicas);
+    /// With the policy OrderedReady, Kubernetes removes no held pod while an earlier one is held too.
+    private static Cure takeBack(List<String> added, ObservedPod pod) {
+        var script = new KubectlScript(pod);
+        added.forEach(name -> script.add(readImage(name, pod))
+                .require(
+                        "[ -z \"$q_image\" ] || [ \"$q_image\" = " + PodTemplate.HELD_IMAGE + " ]",
+                        name + " is not held. Nothing was changed. Ask diagnose again."));
+        return script.add(
+                        "q_kubectl scale statefulset " + pod.set().name().name() + " --replicas="
+                                + (pod.set().replicas() - added.size()),
+                        "q_kubectl delete pod " + String.join(" ", added) + " --ignore-not-found")
+                .toCure(
+                        PodWork.SCALE_BACK,
+                        "Scale back, and remove the held pods. The cluster will lack what clients wrote to them. If"
+                            + " more than the size was changed, take that back afterwards, as `helm rollback` does.");
+    }
+
+    /// The image is empty for a pod that Kubernetes has not made yet.
+    private static String readImage(String name, ObservedPod like) {
+        return "q_image=$(q_kubectl get pod " + name + " --ignore-not-found -o 'jsonpath={.spec.containers[?(@.name==\""
+                + like.template().container() + "\")].image}')";
     }
 }

@@ -42,22 +42,32 @@ public record EmptyPodHolds(ClusterState seen) {
         var survivors = ObservedPod.all(seen)
                 .filter(pod -> !empty.contains(pod) && pod.holdAgainstLeader().isPresent())
                 .toList();
-        var lines = Stream.of(
-                free.stream().flatMap(EmptyPodHolds::keepOldVolume),
-                survivors.stream().map(EmptyPodHolds::hold),
-                free.stream().map(EmptyPodHolds::hold));
-        var names = Stream.concat(survivors.stream(), free.stream()).map(ObservedPod::name);
-        return Optional.of(PodWork.HOLD
-                .on(names.toList())
-                .advise(
-                        describe(free)
-                                + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
-                                + " Run this now"
-                                + (empty.size() < free.getFirst().set().replicas()
-                                        ? ""
-                                        : ", unless somebody has emptied the cluster on purpose")
-                                + ". It keeps etcd stopped in these pods, and deletes nothing:",
-                        lines.flatMap(some -> some).toList()));
+        var held = Stream.concat(survivors.stream(), free.stream()).toList();
+        var words = describe(free)
+                + (survivors.isEmpty() ? "" : " Their leader can also overwrite the last good copy.")
+                + " Run this now"
+                + (empty.size() < free.getFirst().set().replicas()
+                        ? ""
+                        : ", unless somebody has emptied the cluster on purpose")
+                + ". It keeps etcd stopped in these pods, and deletes nothing.";
+        return Optional.of(writeScript(
+                        held,
+                        free.stream().flatMap(EmptyPodHolds::keepOldVolume).toList())
+                .toCure(PodWork.HOLD.on(held.stream().map(ObservedPod::name).toList()), words));
+    }
+
+    /// A pod that is still to come has no UID, so one that lives shows that the block is not outdated. A volume that
+    /// cannot be kept fails the block only at its end, because the holds must not depend on a right for volumes.
+    private KubectlScript writeScript(List<ObservedPod> held, List<String> keepVolumes) {
+        var script = new KubectlScript(Stream.concat(held.stream(), ObservedPod.all(seen))
+                .filter(EmptyPodHolds::hasItsNewPod)
+                .findFirst()
+                .orElse(held.getFirst()));
+        keepVolumes.forEach(line -> script.add(line + " || q_kept=no"));
+        held.forEach(pod -> script.add(hold(pod)));
+        return keepVolumes.isEmpty()
+                ? script
+                : script.require("[ \"${q_kept-}\" != no ]", "The pods are held, but an old volume is NOT kept.");
     }
 
     /// Beside a quorum, the holds cause an outage. That is worth it only if another pod or a snapshot may have the lost
@@ -151,6 +161,6 @@ public record EmptyPodHolds(ClusterState seen) {
         var hold = set.kubectl(
                 "set image pod/" + pod.name() + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
         return "for i in $(seq " + WAIT_SECONDS + "); do " + isNext + " && " + hold + " && break; sleep 1; [ $i -lt "
-                + WAIT_SECONDS + " ] || echo '" + pod.name() + " is NOT held. Run this line again.'; done";
+                + WAIT_SECONDS + " ] || { echo '" + pod.name() + " is NOT held. Ask diagnose again.'; exit 1; }; done";
     }
 }

@@ -33,15 +33,20 @@ final class KubectlScript {
     private final ObservedPod pod;
     private final List<String> lines = new ArrayList<>();
 
-    /// The script ends unless this pod is still the one that was observed. kubectl may point at another cluster, with
-    /// the same names and even the same member ids.
+    /// The script ends unless this pod is still the one that was observed.
     KubectlScript(ObservedPod pod) {
         this.pod = pod;
-        add("( set -eo pipefail", "q_kubectl() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
-        add(REPORT_FAILURE);
-        require(
-                "[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod) + " ]",
-                "This is another pod or cluster. Check your context, and ask diagnose again.");
+        add("( set -eo pipefail", "q_kubectl() { " + pod.set().kubectl("\"$@\"") + "; }", REPORT_FAILURE);
+        requireSame(pod);
+    }
+
+    /// Ends the script if that pod has come, gone or been replaced. A block stays in the channel, and kubectl may point
+    /// at another cluster, with the same names and even the same member ids.
+    KubectlScript requireSame(ObservedPod other) {
+        var otherwise = "This is another pod or cluster. Check your context, and ask diagnose again.";
+        return addOnce(
+                "q_uid=$(q_kubectl get pod " + other.name() + " --ignore-not-found -o 'jsonpath={.metadata.uid}');"
+                        + " [ \"${q_uid:-none}\" = " + uid(other) + " ] || { echo '" + otherwise + "'; exit 1; }");
     }
 
     /// Ends the script with these sentences unless the test succeeds.
@@ -86,6 +91,9 @@ final class KubectlScript {
     }
 
     Cure toCure(PodWork.Effect effect, String words) {
+        if (lines.stream().anyMatch(line -> line.contains("q_retry "))) {
+            lines.add(1, RETRY);
+        }
         add("echo Done )");
         return effect.advise(words + " Paste all of these lines into bash or zsh at once:", lines);
     }

@@ -421,7 +421,12 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return code.on(host.address(), summary);
     }
 
-    /// Returns one command of kubectl as a cure. `words` end with a colon.
+    /// Returns one command of kubectl as a cure, which runs only while this pod is the same. `words` are sentences.
+    Cure change(PodWork work, String words, String arguments) {
+        return new KubectlScript(this).add("q_kubectl " + arguments).toCure(work, words);
+    }
+
+    /// Like `change`, for a command that does no harm at any later time, or names the UID. `words` end with a colon.
     Cure kubectl(PodWork work, String words, String arguments) {
         return work.on(List.of(name())).advise(words, List.of(set().kubectl(arguments)));
     }
@@ -429,9 +434,9 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// Deleting a pod restarts etcd from the template, and ends a hold.
     Cure release() {
         return new StorageCures(this)
-                .guardDeletion(kubectl(
+                .guardDeletion(change(
                         PodWork.DELETE_POD,
-                        "Delete the pod. Its volume stays, and the StatefulSet starts a new one:",
+                        "Delete the pod. Its volume stays, and the StatefulSet starts a new one.",
                         "delete pod " + name()));
     }
 

@@ -109,10 +109,10 @@ final class PendingPodCause implements PodCause {
                 .filter(other -> other.host().isMember())
                 .mapToInt(other -> other.facts().ordinal())
                 .reduce(pod.facts().ordinal(), Math::max);
-        return pod.kubectl(
+        return pod.change(
                 PodWork.SCALE_BACK,
                 "Unless somebody has scaled it down for a repair, scale it up again. If that was done with Helm, use"
-                        + " Helm for this too. Otherwise:",
+                        + " Helm in place of these commands.",
                 "scale statefulset " + pod.set().name().name() + " --replicas="
                         + (last + 1 - pod.set().firstOrdinal()));
     }

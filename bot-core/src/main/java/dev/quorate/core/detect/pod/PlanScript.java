@@ -34,6 +34,7 @@ final class PlanScript {
 
     /// Call it once. `snapshot` is the file that the plan sends, if any.
     KubectlScript write(Optional<Snapshot> snapshot) {
+        plan.actions(PodAction.class).forEach(action -> script.requireSame(podAt(action.host())));
         snapshot.ifPresent(file -> script.add(
                 "q_file=" + ShellWords.quote(file.path()),
                 "[ -r \"$q_file\" ] || q_file=./${q_file##*/}",

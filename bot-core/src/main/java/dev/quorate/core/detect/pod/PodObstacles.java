@@ -282,9 +282,9 @@ public record PodObstacles(ObservedPod pod) {
                 ? Optional.empty()
                 : Optional.of(beforeAskingAgain(
                         "I cannot tell which image " + pod.name() + " had before it was held.",
-                        pod.kubectl(
+                        pod.change(
                                 PodWork.NAME_IMAGE,
-                                "Put that image in place of IMAGE:",
+                                "Put that image in place of IMAGE.",
                                 "annotate pod " + pod.name() + " " + PodTemplate.IMAGE_ANNOTATION + "=IMAGE")));
     }
 
@@ -294,16 +294,16 @@ public record PodObstacles(ObservedPod pod) {
         var name = set.name().name();
         return ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp() && other.keepsData())
                 ? pod.kubectl(PodWork.LOOK, "Let it finish:", "rollout status statefulset " + name)
-                : PodWork.PAUSE_ROLLOUT
-                        .on(IntStream.range(0, keep)
-                                .mapToObj(at -> set.name().podName(set.firstOrdinal() + at))
-                                .toList())
-                        .advise(
+                : new KubectlScript(pod)
+                        .add("q_kubectl patch statefulset " + name
+                                + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
+                                + "}}}}'")
+                        .toCure(
+                                PodWork.PAUSE_ROLLOUT.on(IntStream.range(0, keep)
+                                        .mapToObj(at -> set.name().podName(set.firstOrdinal() + at))
+                                        .toList()),
                                 "Pause it. After the repair, set the partition back to "
-                                        + (set.partition().orElseThrow() - set.firstOrdinal()) + ":",
-                                List.of(set.kubectl("patch statefulset " + name
-                                        + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
-                                        + "}}}}'")));
+                                        + (set.partition().orElseThrow() - set.firstOrdinal()) + ".");
     }
 
     /// This pod if it is down, and the others that restart in vain, since one plan replaces them all.

@@ -108,9 +108,9 @@ public record PodRepairs(ObservedPod pod) {
         return ObservedPod.all(pod.seen())
                 .flatMap(other -> new PodRepairs(other).findLossAtRestart().stream())
                 .findFirst()
-                .orElseGet(() -> heedUnknownHook(pod.kubectl(
+                .orElseGet(() -> heedUnknownHook(pod.change(
                         PodWork.RESTART_PODS,
-                        "Kubernetes restarts one pod at a time, and waits until each is ready:",
+                        "Kubernetes restarts one pod at a time, and waits until each is ready.",
                         "rollout restart statefulset " + pod.set().name().name())));
     }
 
@@ -134,6 +134,7 @@ public record PodRepairs(ObservedPod pod) {
         }
         return findObjectionToRemoval(health)
                 .orElseGet(() -> Remedy.of(List.of(new KubectlScript(via.get())
+                        .requireSame(pod)
                         .defineEtcdctl(via.get())
                         .add("q_etcdctl member remove " + member.id())
                         .toCure(

@@ -50,9 +50,9 @@ public record RebuildObstacles(ClusterState seen) {
             var cures = new ArrayList<>(loss.cures());
             cures.add(
                     pod.isReportedEmpty()
-                            ? pod.kubectl(
+                            ? pod.change(
                                     PodWork.DELETE_POD,
-                                    "Its volume is empty, so let the pod get a new one:",
+                                    "Its volume is empty, so let the pod get a new one.",
                                     "delete pod " + pod.name())
                             : new StorageCures(pod)
                                     .rebindVolume(pod.facts()

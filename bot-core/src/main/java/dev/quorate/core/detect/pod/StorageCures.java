@@ -140,29 +140,26 @@ public record StorageCures(ObservedPod pod) {
                 + "{\"nodeAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":"
                 + select("matchFields", "metadata.name", node) + "}}}}}}'";
         var words = (isOn(node) && !isDataMissing() ? "Save a snapshot. Then tie" : "Tie") + " the pod to " + node
-                + ", also in your chart. This restarts etcd on that node:";
-        return PodWork.PIN_POD
-                .on(List.of(pod.name()))
-                .advise(words, List.of(pod.set().kubectl(patch) + moveTo(node)));
+                + ", also in your chart. This restarts etcd on that node.";
+        return moveTo(node, new KubectlScript(pod).add("q_kubectl " + patch)).toCure(PodWork.PIN_POD, words);
     }
 
     /// Kubernetes matches a volume only with a node's labels, and the hostname label need not be the node's name.
     private Cure pinVolume(String node) {
-        var label =
-                pod.set().kubectl("get node " + node + " -o 'jsonpath={.metadata.labels.kubernetes\\.io/hostname}'");
-        var patch = pod.set()
-                .kubectl("patch pv " + volume() + " -p '{\"spec\":{\"nodeAffinity\":{\"required\":"
-                        + select("matchExpressions", "kubernetes.io/hostname", "'\"$q_node\"'") + "}}}'");
+        var script = new KubectlScript(pod)
+                .add(
+                        "q_node=$(q_kubectl get node " + node
+                                + " -o 'jsonpath={.metadata.labels.kubernetes\\.io/hostname}')",
+                        "q_kubectl patch pv " + volume() + " -p '{\"spec\":{\"nodeAffinity\":{\"required\":"
+                                + select("matchExpressions", "kubernetes.io/hostname", "'\"$q_node\"'") + "}}}'");
         var words = "Tie the volume to " + node
                 + ". This cannot be undone, so skip it if all nodes share that folder. It restarts "
-                + (isOn(node) ? "nothing:" : "etcd on that node:");
-        return (isOn(node) ? PodWork.PIN_VOLUME : PodWork.PIN_POD)
-                .on(List.of(pod.name()))
-                .advise(words, List.of("q_node=$(" + label + ") && " + patch + moveTo(node)));
+                + (isOn(node) ? "nothing." : "etcd on that node.");
+        return moveTo(node, script).toCure(isOn(node) ? PodWork.PIN_VOLUME : PodWork.PIN_POD, words);
     }
 
-    private String moveTo(String node) {
-        return isOn(node) ? "" : " && " + pod.set().kubectl("delete pod " + pod.name() + " --ignore-not-found");
+    private KubectlScript moveTo(String node, KubectlScript script) {
+        return isOn(node) ? script : script.add("q_kubectl delete pod " + pod.name() + " --ignore-not-found");
     }
 
     private boolean isOn(String node) {
@@ -211,13 +208,15 @@ public record StorageCures(ObservedPod pod) {
     /// A new claim only suggests an empty volume. If somebody has copied the data there, the pod becomes ready and
     /// takes writes, while the block stays in the channel.
     private KubectlScript requireStillUnready(KubectlScript script) {
-        var ready = "$(q_kubectl get pod " + pod.name()
-                + " -o 'jsonpath={.status.conditions[?(@.type==\"Ready\")].status}')";
+        var read = "q_ready=$(q_kubectl get pod " + pod.name()
+                + " --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type==\"Ready\")].status}')";
         return pod.facts().isReady()
                 ? script
-                : script.require(
-                        "[ \"" + ready + "\" != True ]",
-                        pod.name() + " has become ready since I looked. Nothing was changed. Ask diagnose again.");
+                : script.add(read)
+                        .require(
+                                "[ \"$q_ready\" != True ]",
+                                pod.name()
+                                        + " has become ready since I looked. Nothing was changed. Ask diagnose again.");
     }
 
     private String volume() {
