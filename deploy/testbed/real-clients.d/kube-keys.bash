@@ -22,7 +22,7 @@ story_kube_keys() {
   undo_deleted_namespace
   undo_deleted_owner
   repeat_no_run
-  warn_of_taken_address
+  refuse_taken_address
   warn_of_lost_volume
   undo_under_cut_watch
   check_secret_is_kept
@@ -275,17 +275,23 @@ create_service() { # NAME IP NODE-PORT
     \"spec\": {\"type\": \"NodePort\", \"clusterIP\": \"$2\", \"ports\": [{\"port\": 80, \"nodePort\": $3}]}"
 }
 
-warn_of_taken_address() {
-  local key=/registry/services/specs/shop/front warning='1 other Service now has a cluster IP or a node port'
+expect_address_taken() { # KEY
+  read_undo "$1 only deleted"
+  say_as bob "preview $undo_command"
+  expect "$answer" 'nothing to revert.*another Service now has'
+}
+
+refuse_taken_address() {
+  local key=/registry/services/specs/shop/front
   create_service front 10.96.0.10 30010
   create_service back 10.96.0.11 30011
   kubectl delete service front >/dev/null
   expect_no_warning "$key"
   create_service same-ip 10.96.0.10 30012
-  expect_warning "$key" "$warning"
+  expect_address_taken "$key"
   kubectl delete service same-ip >/dev/null
   create_service same-port 10.96.0.12 30010
-  expect_warning "$key" "$warning"
+  expect_address_taken "$key"
 }
 
 warn_of_lost_volume() {

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /// 6. No StatefulSet is written that would delete the claims of a live pod.
 /// 7. No live object is replaced if its owners, or those of the earlier value, are encrypted.
 /// 8. An object that may repeat its work comes back only if people restore its very key.
+/// 9. No Service gets the cluster IP or a node port of another one.
 ///
 /// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
 /// because an earlier release may have made the plan.
@@ -57,6 +58,9 @@ final class KubernetesGuard {
                 "The following keep their values, because they are encrypted, so I cannot check their owners or their"
                         + " status",
                 "Apply their earlier manifests with kubectl."),
+        ADDRESS_TAKEN(
+                "The following are left out, because another Service now has their cluster IP or a node port",
+                "Apply their manifests with kubectl, or delete that other Service and ask again."),
         ONLY_STATUS("The following keep their values, because only their status has changed"),
         REPEATS_WORK(
                 "The following are left out, because they could do their work a second time",
@@ -111,6 +115,9 @@ final class KubernetesGuard {
 
     /// The claims that a dry run would have written, by their keys.
     private final Map<String, KeyValueFields> plannedClaims = new HashMap<>();
+
+    /// By folder, the keys of the live Services by their addresses. A folder is read when it is first needed.
+    private final Map<String, Map<String, String>> services = new HashMap<>();
 
     KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun, boolean mayRepeatWork) {
         this.etcd = etcd;
@@ -227,6 +234,9 @@ final class KubernetesGuard {
         if (hazard.isEmpty() && written.is("statefulsets") && deletesLiveClaims(written)) {
             return Optional.of(Hazard.DELETES_CLAIMS);
         }
+        if (hazard.isEmpty() && written.is(KubernetesObject.SERVICES) && isAddressTaken(written)) {
+            return Optional.of(Hazard.ADDRESS_TAKEN);
+        }
         return hazard.isEmpty() && written.is(KubernetesObject.VOLUMES) ? checkVolume(written) : hazard;
     }
 
@@ -289,6 +299,23 @@ final class KubernetesGuard {
         return endings.stream()
                 .filter(ending -> ending.matches("\\d{1,9}"))
                 .anyMatch(ordinal -> value.isEncrypted() || value.deletesClaimsOfPod(Long.parseLong(ordinal)));
+    }
+
+    private boolean isAddressTaken(KubernetesObject service) throws IOException {
+        var isUnread = !services.containsKey(service.folder());
+        var holders = services.computeIfAbsent(service.folder(), _ -> new HashMap<>());
+        if (isUnread) {
+            etcd.scan(
+                    KeyRange.of(new KeyPattern(service.folder() + "/", true)),
+                    KeyValueReader.NOW,
+                    true,
+                    live -> new KubernetesValue(live.value())
+                            .listServiceAddresses()
+                            .forEach(one -> holders.put(one, live.name())));
+        }
+        return service.value().listServiceAddresses().stream()
+                .anyMatch(
+                        address -> !holders.getOrDefault(address, service.key()).equals(service.key()));
     }
 
     private static boolean haveSameOwners(KubernetesObject one, KubernetesObject other) {

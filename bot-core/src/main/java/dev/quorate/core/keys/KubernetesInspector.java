@@ -10,7 +10,6 @@ import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,13 +44,11 @@ final class KubernetesInspector {
     /// How many objects go into each namespace or belong to the selected definition.
     private final Map<String, Long> objectsByContainer = new HashMap<>();
 
-    /// The namespaces, definitions, volumes and Services that are written.
+    /// The namespaces, definitions and volumes that are written.
     private final Set<String> written = new HashSet<>();
 
     private final Map<Encryption, Long> encrypted = new HashMap<>();
     private final Set<String> claimedVolumes = new HashSet<>();
-    private final Set<String> serviceFolders = new HashSet<>();
-    private final Set<String> addresses = new HashSet<>();
     private final KindCounts replaced = new KindCounts();
     private final KindCounts repeatingWork = new KindCounts();
     private final KindCounts schedules = new KindCounts();
@@ -95,10 +92,6 @@ final class KubernetesInspector {
         } else if (object.is(KubernetesObject.CLAIMS)) {
             value.findClaimedVolume()
                     .ifPresent(name -> claimedVolumes.add(object.keyOf(KubernetesObject.VOLUMES, name)));
-        } else if (object.is(KubernetesObject.SERVICES)) {
-            written.add(key);
-            serviceFolders.add(object.folder() + "/");
-            addresses.addAll(value.listServiceAddresses());
         }
     }
 
@@ -180,13 +173,6 @@ final class KubernetesInspector {
                     + " delete the restored keys with etcdctl.");
         }
 
-        var taken = countTakenAddresses();
-        if (taken > 0) {
-            warnings.add("WARNING: " + Amounts.count(taken, "other Service now has", "other Services now have")
-                    + " a cluster IP or a node port that comes back. Afterwards, recreate each Service with an"
-                    + " `AlreadyAllocated` event.");
-        }
-
         var lost = 0L;
         for (var volume : claimedVolumes) {
             lost += willExist(volume) ? 0 : 1;
@@ -222,19 +208,5 @@ final class KubernetesInspector {
             return headers.getLast().equals(wanted);
         }
         return false;
-    }
-
-    private int countTakenAddresses() throws IOException {
-        var others = new HashSet<String>();
-        for (var folder : serviceFolders) {
-            etcd.scan(KeyRange.of(new KeyPattern(folder, true)), KeyValueReader.NOW, true, stored -> {
-                if (!written.contains(stored.name())
-                        && !Collections.disjoint(
-                                addresses, new KubernetesValue(stored.value()).listServiceAddresses())) {
-                    others.add(stored.name());
-                }
-            });
-        }
-        return others.size();
     }
 }

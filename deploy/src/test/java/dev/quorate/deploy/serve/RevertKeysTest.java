@@ -280,7 +280,7 @@ final class RevertKeysTest extends ServedKeysFixture {
     }
 
     @Test
-    void the_card_warns_of_a_retired_key_a_taken_address_and_a_lost_volume_only_where_they_apply() throws Exception {
+    void the_card_names_a_retired_key_a_taken_address_and_a_lost_volume_only_where_they_apply() throws Exception {
         startEtcd();
         var object = KubernetesValues.protobuf("x", false);
         List.of("/registry/namespaces/shop", "/registry/persistentvolumes/pv1").forEach(key -> client.put(key, object));
@@ -303,7 +303,10 @@ final class RevertKeysTest extends ServedKeysFixture {
         delete("/registry/persistentvolumes/");
         assertThat(say("alice", request))
                 .contains(
-                        "1 object is encrypted with a key", "1 other Service now has", "The volume of 1 claim is gone");
+                        "1 object is encrypted with a key",
+                        "3 keys come back",
+                        "another Service now has",
+                        "The volume of 1 claim is gone");
     }
 
     @Test
