@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Launch;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -19,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -50,6 +52,7 @@ record EndpointVitalsReader(
             return hasGateway(endpoint, within);
         });
         var launch = startIfWanted(parts.contains(Vitals.Part.LAUNCH), () -> readLaunch(endpoint, within));
+        var followers = startIfWanted(parts.contains(Vitals.Part.FOLLOWERS), () -> readFollowers(endpoint, within));
         var denial = startIfWanted(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.findDenial(endpoint, within));
         var kubernetes = startIfWanted(
                 parts.contains(Vitals.Part.KUBERNETES),
@@ -82,7 +85,8 @@ record EndpointVitalsReader(
                         awaitPart(kubernetes, deadline),
                         awaitPart(usage, deadline),
                         history,
-                        awaitPart(clients, deadline)))
+                        awaitPart(clients, deadline),
+                        awaitPart(followers, deadline)))
                 .withGateway(awaitPart(gateway, deadline))
                 .withLaunch(awaitPart(launch, deadline));
     }
@@ -122,6 +126,28 @@ record EndpointVitalsReader(
             var words = new ArrayList<String>();
             http.get("/debug/vars").json().path("cmdline").forEach(word -> words.add(word.asText()));
             return Launch.of(words);
+        } catch (IOException | TlsContextCache.UnusableFilesException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Only a leader has a `progress`. etcd 2 and 3.3 call the state `ProgressStateReplicate`.
+    private Optional<Contents.Followers> readFollowers(Url endpoint, Duration within) throws InterruptedException {
+        try (var http = connect(endpoint, within)) {
+            var known = new HashSet<MemberId>();
+            var replicating = new HashSet<MemberId>();
+            for (var entry : http.get("/debug/vars")
+                    .json()
+                    .path("raft.status")
+                    .path("progress")
+                    .properties()) {
+                var id = MemberId.parse(entry.getKey());
+                id.ifPresent(known::add);
+                if (entry.getValue().path("state").asText().endsWith("StateReplicate")) {
+                    id.ifPresent(replicating::add);
+                }
+            }
+            return Optional.of(new Contents.Followers(Set.copyOf(known), Set.copyOf(replicating)));
         } catch (IOException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
         }

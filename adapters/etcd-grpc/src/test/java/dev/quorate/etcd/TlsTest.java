@@ -240,6 +240,9 @@ final class TlsTest {
             });
             assertThat(vitals.quota()).contains(2L << 30);
             assertThat(vitals.launch().map(Launch::kind)).contains(Launch.Kind.UNIT);
+            assertThat(vitals.contents().followers())
+                    .hasValueSatisfying(followers ->
+                            assertThat(followers.known()).hasSize(1).isEqualTo(followers.replicating()));
             assertThat(vitals.denial()).isEmpty();
         }
     }

@@ -61,7 +61,7 @@ public record BlockedMember(Member member, boolean certain) {
 
     /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
     /// its start.
-    static Optional<Boolean> hasActivePeers(Examination exam, Member member) {
+    public static Optional<Boolean> hasActivePeers(Examination exam, Member member) {
         return exam.latestSamples()
                 .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
                 .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)

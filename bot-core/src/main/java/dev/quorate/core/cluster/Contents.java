@@ -1,10 +1,16 @@
 package dev.quorate.core.cluster;
 
 import java.util.Optional;
+import java.util.Set;
 
-/// What is known of the keys that a member holds. Each part is empty if it was not asked for or not told.
+/// What is known of the keys that a member holds, and of its followers. Each part is empty if it was not asked for or
+/// not told.
 public record Contents(
-        Optional<Boolean> kubernetes, Optional<Usage> usage, Optional<KeyHistory> keys, Optional<Clients> clients) {
+        Optional<Boolean> kubernetes,
+        Optional<Usage> usage,
+        Optional<KeyHistory> keys,
+        Optional<Clients> clients,
+        Optional<Followers> followers) {
     public static final Contents UNKNOWN = new Contents(Optional.empty(), Optional.empty());
 
     public Contents(Optional<Boolean> kubernetes, Optional<Usage> usage) {
@@ -12,7 +18,23 @@ public record Contents(
     }
 
     public Contents(Optional<Boolean> kubernetes, Optional<Usage> usage, Optional<KeyHistory> keys) {
-        this(kubernetes, usage, keys, Optional.empty());
+        this(kubernetes, usage, keys, Optional.empty(), Optional.empty());
+    }
+
+    /// What Raft on a leader says of the members, itself included.
+    ///
+    /// - `replicating`: those to which it sends its log without a failure
+    public record Followers(Set<MemberId> known, Set<MemberId> replicating) {
+        /// The leader was asked, and has not told.
+        public static final Followers UNREAD = new Followers(Set.of(), Set.of());
+
+        public boolean isRead() {
+            return !known.isEmpty();
+        }
+    }
+
+    public Contents withFollowers(Followers read) {
+        return new Contents(kubernetes, usage, keys, clients, Optional.of(read));
     }
 
     /// Takes from a later reading what that has found.
@@ -21,6 +43,7 @@ public record Contents(
                 later.kubernetes.or(() -> kubernetes),
                 later.usage.or(() -> usage),
                 later.keys.or(() -> keys),
-                later.clients.or(() -> clients));
+                later.clients.or(() -> clients),
+                later.followers.or(() -> followers));
     }
 }

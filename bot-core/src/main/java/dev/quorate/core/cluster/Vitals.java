@@ -46,7 +46,9 @@ public record Vitals(
         /// What the member's command line tells of its installation.
         LAUNCH,
         /// Which programs keep their data there, with Patroni's settings.
-        CLIENTS
+        CLIENTS,
+        /// What Raft on a leader says of the members.
+        FOLLOWERS
     }
 
     public enum Denial {

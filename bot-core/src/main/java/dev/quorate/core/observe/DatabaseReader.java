@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Contents.Followers;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
@@ -63,13 +64,40 @@ record DatabaseReader(ClusterReader cluster) {
 
     /// While a member is down, only the cluster's version shows whether an upgrade is under way.
     ClusterState withClusterVersion(ClusterState seen) {
-        var isWhole = seen.health() instanceof ClusterHealth.Clear health
-                && health.members().stream().allMatch(health::healthy);
         return seen.answered().stream()
-                .filter(view -> !isWhole && isV3(view))
+                .filter(view -> !isWhole(seen) && isV3(view))
                 .max(Comparator.comparingLong(view -> view.status().appliedIndex()))
                 .map(view -> withVitals(seen, List.of(Map.entry(view.endpoint(), readVitals(view, seen)))))
                 .orElse(seen);
+    }
+
+    /// Adds what Raft on the leader says of the members, if one of them is not healthy. Beside a stray host, each of
+    /// the two clusters has a leader.
+    ClusterState withFollowers(ClusterState seen) {
+        if (isWhole(seen)) {
+            return seen;
+        }
+        var read = seen.answered().stream()
+                .filter(view -> view.isServing()
+                        && view.status().memberId().equals(view.status().leader()))
+                .map(EndpointView::endpoint)
+                .filter(url -> knownContents(url, seen)
+                        .followers()
+                        .filter(Followers::isRead)
+                        .isEmpty())
+                .map(url -> {
+                    var fresh = cluster.etcd().readVitals(url, Set.of(Vitals.Part.FOLLOWERS), METRICS_DEADLINE);
+                    var contents = knownContents(url, seen)
+                            .withFollowers(fresh.contents().followers().orElse(Followers.UNREAD));
+                    return Map.entry(url, seen.exam().of(url).orElse(fresh).holding(contents));
+                })
+                .toList();
+        return withVitals(seen, read);
+    }
+
+    private static boolean isWhole(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.members().stream().allMatch(health::healthy);
     }
 
     /// Adds what fills the database, unless a snapshot would be in the way of a run or a defragmentation.

@@ -212,7 +212,7 @@ public final class Observer {
                 || SplitBrain.detect(seen).isPresent()) {
             read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.withMetrics(seen);
         } else if (runbook.touchesMembers()) {
-            read = databases.withQuotaMetrics(databases.withClusterVersion(seen));
+            read = databases.withFollowers(databases.withQuotaMetrics(databases.withClusterVersion(seen)));
         }
         return new SetAsideDataReader(cluster, clock).addSetAsideCopies(read);
     }
@@ -311,9 +311,11 @@ public final class Observer {
             return new NextStartProber(cluster, clock).probeForAnswer(seen, stored);
         }
         var all = details.contains(Detail.VITALS) || details.contains(Detail.CERTIFICATES);
-        return all || details.contains(Detail.CAUSES)
-                ? new DiagnosticsReader(cluster, clock).addDiagnostics(seen, all, stored)
-                : stored.addTo(seen);
+        if (!all && !details.contains(Detail.CAUSES)) {
+            return stored.addTo(seen);
+        }
+        var examined = new DiagnosticsReader(cluster, clock).addDiagnostics(seen, all, stored);
+        return new DatabaseReader(cluster).withFollowers(examined);
     }
 
     /// Hashes come later, and only where they can help.

@@ -84,7 +84,8 @@ class SimulatedDatabaseFiles {
                                         keyCounter.applyAsLong(data.newestChange.atRevision(revision))))),
                 parts.contains(Vitals.Part.CLIENTS)
                         ? Optional.of(new Clients(holdsKubernetes, patroniScopes, false))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Optional.empty());
     }
 
     CallOutcome compact(SimulatedMember via, long revision) {

@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /// The vitals of simulated members: a quick disk, few clients, no TLS.
 final class SimulatedVitals {
@@ -35,12 +37,24 @@ final class SimulatedVitals {
         var contents = answering.isPresent() && !blocked
                 ? databases.readContents(endpoint.address(), parts)
                 : Contents.UNKNOWN;
+        if (parts.contains(Vitals.Part.FOLLOWERS) && answering.isPresent()) {
+            contents = contents.withFollowers(readFollowers(answering.get(), world));
+        }
         return new Vitals(
                         Credentials.NONE,
                         port,
                         Optional.empty(),
                         metrics.stream().toList())
                 .holding(contents);
+    }
+
+    private static Contents.Followers readFollowers(SimulatedMember leader, SimulationState world) {
+        var following = world.hosts.stream()
+                .flatMap(host -> host.process.stream())
+                .filter(one -> one.leader.equals(Optional.of(leader)));
+        return new Contents.Followers(
+                leader.data.members.stream().map(Member::id).collect(Collectors.toSet()),
+                following.map(one -> one.data.member).collect(Collectors.toSet()));
     }
 
     private static Metrics metrics(

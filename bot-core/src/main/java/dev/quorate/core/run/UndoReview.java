@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 /// The one answer to "would this undo take away service or data that the cluster has now?". The runner asks before
 /// each undo, and skips a harmful one. A halt and `diagnose` ask in advance.
 ///
-/// Two kinds of undo have another judge, as their steps have: the start gate decides on a start, and the guard on the
-/// removal of a member. `left` are the steps whose undo was skipped.
+/// The start gate decides on a start, and the guard also has to allow a removal, as for their steps. `left` are the
+/// steps whose undo was skipped.
 public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     public UndoReview {
         left = List.copyOf(left);
@@ -109,8 +109,9 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
             case Action.RestoreCertificates restore -> judgeCertificates(restore);
             case PodAction.HoldPod(var pod, _) -> judgeStop(number, pod.host());
             case PodAction.ReleasePod release -> judgeRelease(number, release.pod());
-            // The gate or the guard decides.
-            case Action.UnmaskAndStart _, Action.Enable _, Action.RemoveAdded _ -> new Harmless();
+            case Action.RemoveAdded(var url) -> judgeRemoval(url);
+            // The gate decides.
+            case Action.UnmaskAndStart _, Action.Enable _ -> new Harmless();
             // A running etcd uses none of these. The end of an abort locks a stopped one that must not start.
             case Action.UnmaskAndReload _,
                     Action.Reload _,
@@ -122,6 +123,21 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
             // No built-in runbook has these as an undo. The guards of a step apply to them.
             case Action.Look _, Action.OnCluster _, Action.OnHost _ -> new Harmless();
         };
+    }
+
+    /// A voter that serves stays, because the run's record may be older than the cluster's state, and the quorum and
+    /// the clients rely on that member by now.
+    private Result judgeRemoval(Url peerUrl) {
+        return servesAsVoter(peerUrl) ? keepMember(peerUrl.address()) : new Harmless();
+    }
+
+    private boolean servesAsVoter(Url peerUrl) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.healthyVoters().stream().anyMatch(voter -> voter.hasPeerUrl(peerUrl));
+    }
+
+    private static Harmful keepMember(Address host) {
+        return new Harmful("the member on " + host + " stays in the cluster, and serves clients");
     }
 
     /// An old disk may have returned to the host since the step. Once set aside, its data would not be reported again.
@@ -138,8 +154,13 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
         if (restarts || !seen.isServingAt(host)) {
             return new Harmless();
         }
-        if (left.stream().anyMatch(skipped -> keepsMemberOn(host, skipped))) {
-            return new Harmful("the member on " + host + " stays in the cluster, and serves clients");
+        // Without this, a rollback would stop the voter that the run has added, and then remove it as one that is down.
+        var isNewVoter = plan.steps().stream()
+                .limit(number)
+                .flatMap(step -> step.action().adds().stream())
+                .anyMatch(url -> url.address().equals(host) && servesAsVoter(url));
+        if (isNewVoter || left.stream().anyMatch(skipped -> keepsMemberOn(host, skipped))) {
+            return keepMember(host);
         }
         // The guard protects the quorum from the undo of any other step, and lets a person decide.
         return plan.step(number).risk() == Risk.DISASTER && !plan.makesItAnew() && isNeededForQuorum(host)

@@ -89,7 +89,7 @@ class IntendedDeletionsTest {
     }
 
     private static ClusterState observe(KeyHistory history) {
-        var contents = new Contents(Optional.empty(), Optional.empty(), Optional.of(history), Optional.empty());
+        var contents = new Contents(Optional.empty(), Optional.empty(), Optional.of(history));
         return Scene.of(1)
                 .exam(new Examination(Map.of(), Map.of(Scene.client(1), Vitals.NONE.holding(contents)), List.of()))
                 .state();

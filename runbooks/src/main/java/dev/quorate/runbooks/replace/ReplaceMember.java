@@ -2,6 +2,7 @@ package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -106,7 +107,9 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .or(() -> MemberGuards.findObstacle(now, host, refusals))
                 // The new member would fail there too, or the data directory belongs to another member.
                 .or(() -> MemberGuards.of(now, refusals, Launcher.at(host, now.seen()))
-                        .checkReplacement(failed));
+                        .checkReplacement(failed))
+                // The bot could not see the new member.
+                .or(() -> new RemovalCheck(now.seen(), now.health(), failed).refuseBlockedSuccessor(refusals.what()));
     }
 
     /// `planJoin` has the last two refusals: etcd's settings cannot be overridden, or the host has another version.

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.SharedHostGuard;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
@@ -80,7 +81,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 ? dead.stream().map(Member::address).toList()
                 : now.ask().targets("Y").stream().map(now::resolveHost).toList();
         var refusal = checkArguments(refusals, dead, hosts)
-                .or(() -> firstRefusal(dead, member -> refuseUnlessDead(now, refusals, member)))
+                .or(() -> firstRefusal(dead, member -> refuseUnlessDead(now, refusals, member, hosts)))
                 .or(() -> firstRefusal(
                         dead, member -> new DataLossGuards(refusals, now).refuseIfUniqueData(member.address())))
                 .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
@@ -108,7 +109,8 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 "Name as many hosts as members, separated by commas. A member's own host may be one of them.");
     }
 
-    private static Optional<Refusal> refuseUnlessDead(PlanContext now, RefusalFactory refusals, Member member) {
+    private static Optional<Refusal> refuseUnlessDead(
+            PlanContext now, RefusalFactory refusals, Member member, List<Address> hosts) {
         var at = member.address();
         if (member.learner()) {
             return Optional.of(refusals.refuse(
@@ -117,29 +119,25 @@ public final class ReplaceMembers extends BuiltInRunbook {
                     Remedy.ofCommand(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
-            var hosts = now.ask().targets("Y");
             return Optional.of(refusals.refuse(
                     RefusalCode.MEMBER_RUNNING,
                     at + " is running, and this command only replaces members that are down.",
-                    hosts.size() == 1 && now.health().healthy(member)
+                    now.ask().targets("Y").size() == 1 && now.health().healthy(member)
                             ? Remedy.ofCommand(
                                     "To move a healthy member to another host, use `move member`."
                                             + " It adds the new host first.",
-                                    BotCommand.move(at, now.resolveHost(hosts.getFirst())))
+                                    BotCommand.move(at, hosts.getFirst()))
                             : Remedy.diagnose(at)));
         }
-        if (now.isLeader(member)) {
-            return Optional.of(refusals.refuse(
-                    RefusalCode.MEMBER_RUNNING,
-                    at + " does not answer me, but the others follow it as their leader.",
-                    Remedy.diagnose(at)));
-        }
-        return refusals.refuseIf(
+        var check = new RemovalCheck(now.seen(), now.health(), member);
+        var refusal = check.findRefusal(refusals.what())
+                .or(() -> hosts.contains(at) ? check.refuseBlockedSuccessor(refusals.what()) : Optional.empty());
+        return refusal.or(() -> refusals.refuseIf(
                 member.started() && !RemoveMember.mayHaveEndpoint(now, member),
                 RefusalCode.NOT_CONFIGURED,
                 "My configuration has no endpoint for " + at
                         + ", so I cannot check whether that member is still running.",
-                RemoveMember.adviseEndpoint(now, member));
+                RemoveMember.adviseEndpoint(now, member)));
     }
 
     /// etcd adds no member while a voter is down.

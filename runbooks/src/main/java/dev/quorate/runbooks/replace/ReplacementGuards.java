@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
@@ -13,6 +12,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
@@ -33,7 +33,8 @@ final class ReplacementGuards {
         var health = now.health();
         return refuseIfHealthy(now, failed)
                 .or(() -> refuseIfLearner(failed))
-                .or(() -> refuseIfStillLeader(now.seen(), health, failed))
+                .or(() -> new RemovalCheck(now.seen(), health, failed)
+                        .findRefusal(refusalsFor(failed).what()))
                 .or(() -> new RootCauseGuards(refusalsFor(failed), now.seen()).checkCluster())
                 .or(() -> refuseIfAnotherIsDown(health, failed))
                 .or(() -> new LearnerPromotion(now, refusalsFor(failed)).refusePendingLearner())
@@ -106,20 +107,6 @@ final class ReplacementGuards {
                         failed.where() + " is a learner, and I only replace voters.",
                         Remedy.ofCommand("If it is running, promote it.", BotCommand.promote(failed.address()))
                                 .orCommand("If nobody needs it, remove it.", BotCommand.remove(failed.address())))
-                : Optional.empty();
-    }
-
-    /// Refuses while the others follow the member as their leader, because the fault is then between it and the
-    /// bot.
-    private static Optional<Refusal> refuseIfStillLeader(ClusterState seen, ClusterHealth.Clear health, Member failed) {
-        return failed.id().equals(health.leader())
-                        && seen.answeringAs(failed.id()).isEmpty()
-                ? refuse(
-                        RefusalCode.MEMBER_RUNNING,
-                        failed,
-                        failed.where() + " does not answer me, yet the others still follow it as their leader.",
-                        Remedy.beforeAskingAgain("Check the network between my host and " + failed.where()
-                                + ". If it really died, the others elect a new leader within seconds."))
                 : Optional.empty();
     }
 

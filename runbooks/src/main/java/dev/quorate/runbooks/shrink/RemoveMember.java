@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.facts.HostFinder;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
@@ -84,6 +85,7 @@ public final class RemoveMember extends BuiltInRunbook {
         var refusal = data.refuseIfUniqueData(member.address())
                 .or(() -> BlockingFindings.findRunningDefrag(member.address(), now.seen())
                         .map(refusals::forCause))
+                .or(() -> new RemovalCheck(now.seen(), now.health(), member).findRefusal(refusals.what()))
                 .or(() -> checkQuorumGuard(now, refusals, member))
                 .or(() -> now.health().healthy(member) ? data.refuseIfDataDiffers(member) : Optional.empty());
         return refusal.isPresent() ? refusal.get() : planByHost(now, refusals, member);
@@ -264,6 +266,9 @@ public final class RemoveMember extends BuiltInRunbook {
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add(Remark.aboutHost(
                     member.where(), Remark.Kind.MEMBER_DOWN, member.where() + " is down: " + why + "."));
+        }
+        if (now.health().healthy(member) && !DataLossGuards.isBehindMajority(now, member)) {
+            remarks.add(member.where() + " is healthy.");
         }
         DataLossGuards.warnOfUnconfirmedWrites(
                         now, member, "This plan moves the old data aside, and does not delete it.")

@@ -63,9 +63,23 @@ class MoveTroubleTest {
     }
 
     @Test
-    void an_abort_before_the_removal_takes_the_new_one_out_again() throws InterruptedException {
+    void an_abort_keeps_a_new_voter_that_serves_and_ends_the_run() throws InterruptedException {
         try (var bot = bot()) {
             bot.interceptor.before("Promote", () -> bot.stops("bob"));
+            bot.runs(ask(bot.following()));
+            bot.outcome();
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("aborted: ").contains("Still in effect");
+            assertThat(bot.kinds()).doesNotContain("RemoveMember");
+            assertThat(bot.answer("bob", "health")).contains("4 of 4 members");
+        }
+    }
+
+    @Test
+    void an_abort_before_the_promotion_takes_the_new_one_out_again() throws InterruptedException {
+        try (var bot = bot()) {
+            bot.interceptor.before("Start", () -> bot.stops("bob"));
             bot.runs(ask(bot.following()));
             bot.outcome();
             var told = bot.told();

@@ -240,7 +240,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return showsVitals ? cluster.readVitals(endpoint, parts, deadline) : Vitals.NONE;
+        return showsVitals || parts.equals(Set.of(Vitals.Part.FOLLOWERS))
+                ? cluster.readVitals(endpoint, parts, deadline)
+                : Vitals.NONE;
     }
 
     /// From now on the hosts show their logs. Most tests are about plans, and keep their texts free of them.

@@ -119,10 +119,10 @@ public final class AbsentHostCures {
                 .toList();
     }
 
-    /// Whether the member neither answers nor leads, and no host is seen to have its data.
+    /// Whether the member does not answer, may be removed, and no host is seen to have its data.
     public static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         return seen.answeringAs(member.id()).isEmpty()
-                && !member.id().equals(clear.leader())
+                && new RemovalCheck(seen, clear, member).findRefusal("").isEmpty()
                 && Whereabouts.of(seen, clear.id(), member).isEmpty();
     }
 

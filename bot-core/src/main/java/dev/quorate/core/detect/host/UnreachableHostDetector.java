@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -58,6 +59,10 @@ public final class UnreachableHostDetector implements Detector {
     }
 
     private static boolean isMember(Address host, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            return clear.members().stream()
+                    .anyMatch(member -> member.isAt(host) && !new RemovalCheck(seen, clear, member).isUnknownToRaft());
+        }
         var members = seen.lastMemberList();
         return members.isEmpty() || members.stream().anyMatch(member -> member.isAt(host));
     }

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -22,7 +23,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// A voter is still in the member list, but its host has no etcd any more, or runs another member.
+/// A voter is still in the member list, but its host has no etcd any more, or runs another member. Or Raft
+/// does not know an entry of that list.
 public final class LeftoverMemberDetector implements Detector {
 
     private static final String KUBEADM_DATA_DIR = "/var/lib/etcd";
@@ -32,8 +34,8 @@ public final class LeftoverMemberDetector implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "`member list` shows a member whose host has no etcd, and `kubeadm join` fails its etcd health check.",
-            "The host was reset or rebuilt, and its member was not removed.",
-            "`remove member X`, then let the host join again.");
+            "The host was reset or rebuilt, and its member was not removed. Or etcd 3.6 lists a former member.",
+            "`remove member X`, then let the host join again. For a former member on 3.6, follow `diagnose`.");
 
     @Override
     public List<Code> codes() {
@@ -45,12 +47,21 @@ public final class LeftoverMemberDetector implements Detector {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
-        return clear.voters().stream()
-                .filter(member -> member.started() && AbsentHostCures.isGone(member, clear, seen))
-                .map(member ->
-                        detectReplacedMember(member, clear, seen).or(() -> detectCleanedHost(member, clear, seen)))
-                .flatMap(Optional::stream)
+        return clear.members().stream()
+                .flatMap(member -> detect(member, clear, seen).stream())
                 .toList();
+    }
+
+    private static Optional<Finding> detect(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        var check = new RemovalCheck(seen, clear, member);
+        if (check.isUnknownToRaft()) {
+            return Optional.of(LEFTOVER.on(member.address(), member.where() + " is only an entry in the member list.")
+                    .meaning(check.explainEntry())
+                    .curedBy(check.adviseNewList().cures()));
+        }
+        return member.voter() && member.started() && AbsentHostCures.isGone(member, clear, seen)
+                ? detectReplacedMember(member, clear, seen).or(() -> detectCleanedHost(member, clear, seen))
+                : Optional.empty();
     }
 
     /// Several members may share a host, so only the same URL shows that one has taken the other's place.

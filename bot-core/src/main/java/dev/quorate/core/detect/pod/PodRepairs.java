@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -223,11 +224,14 @@ public record PodRepairs(ObservedPod pod) {
     private Optional<Remedy> findObjectionToRemoval(ClusterHealth.Clear health) {
         return pod.host()
                 .member()
-                .flatMap(member -> Guard.objection(
-                        new Change.RemoveMember(member.id()),
-                        health,
-                        member.peerUrls().getFirst()))
-                .map(PodRepairs::toRemedy);
+                .flatMap(member -> new RemovalCheck(pod.seen(), health, member)
+                        .findRefusal("")
+                        .map(refusal -> refusal.remedy().withCaution(refusal.why()))
+                        .or(() -> Guard.objection(
+                                        new Change.RemoveMember(member.id()),
+                                        health,
+                                        member.peerUrls().getFirst())
+                                .map(PodRepairs::toRemedy)));
     }
 
     private static Remedy toRemedy(Guard.Objection objection) {

@@ -67,6 +67,7 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
             case NEW_CLIENT -> port instanceof Contact.Failed || port instanceof Contact.Untried;
             case DENIAL -> read.denial().isEmpty();
             case METRICS -> read.samples().isEmpty();
+            case FOLLOWERS -> read.contents().followers().isEmpty();
             case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY, LAUNCH, CLIENTS -> false;
         };
     }
