@@ -13,8 +13,15 @@ public final class Utc {
     private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter FILE_NAME_FORMAT =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private Utc() {}
+
+    /// `20261122T021140Z`
+    public static String forFileName(Instant at) {
+        return FILE_NAME_FORMAT.format(at);
+    }
 
     public static String clock(Instant at) {
         return TIME_FORMAT.format(at);

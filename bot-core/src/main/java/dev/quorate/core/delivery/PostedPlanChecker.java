@@ -40,9 +40,10 @@ import org.slf4j.LoggerFactory;
 /// asked about each message by its id:
 ///
 /// - If a message or its file is gone or changed, the vote is refused, and the plan is shown again.
-/// - If the chat gives no usable answer about the card, the vote is refused, and the plan is posted as plain messages.
-/// - If it gives none about a file or a plain message, it is enough that it has accepted that message. This does not
-///   hold in a chat where others can edit it.
+/// - If the chat gives no usable answer about the card or the file, the vote is refused, and the plan is posted as
+///   plain messages.
+/// - If it gives none about those either, it is enough that it has accepted them, so that a repair stays possible. This
+///   does not hold in a chat where others can edit them.
 final class PostedPlanChecker<M> {
     private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
     private static final String REPOSTING = "the message was deleted or changed, and I am posting it again";
@@ -113,13 +114,7 @@ final class PostedPlanChecker<M> {
             when context.rendering().showsWholePlan(toCard(progress)) ->
                 checkCard(run, card, List.of(), isFromCard, state);
             case PlanVisibility.InThread(var ids) -> checkCard(run, card, ids, isFromCard, state);
-            case PlanVisibility.InMessages(var ids) ->
-                checkThread(
-                        run,
-                        ids,
-                        id -> api.isIntact(card.channel(), id),
-                        new PlanProof(dialect.chat(), Basis.CONFIRMED, ids),
-                        state);
+            case PlanVisibility.InMessages(var ids) -> checkPlainMessages(run, card, ids, state);
             case PlanVisibility.Missing _ -> awaitRepost(run, REPOSTING, state);
             case PlanVisibility.MessagesDue _ -> awaitRepost(run, POSTING_PLAIN, state);
             // Only a waiting plan gets a file, but `resume` and `retry` need the whole plan too.
@@ -134,39 +129,42 @@ final class PostedPlanChecker<M> {
     }
 
     private PlanCheck checkCard(RunId run, CardLocation card, List<String> files, boolean isFromCard, PlanState state) {
-        Function<String, Result<Boolean>> isFileIntact = id -> api.isFileIntact(card.channel(), id);
         var ids = Stream.concat(Stream.of(card.id()), files.stream()).toList();
-        if (isFromCard && !dialect.letsOthersEdit()) {
-            return checkThread(run, files, isFileIntact, new PlanProof(dialect.chat(), Basis.CLICKED, ids), state);
-        }
-        boolean isIntact;
+        var basis = isFromCard && !dialect.letsOthersEdit() ? Basis.CLICKED : Basis.CONFIRMED;
         try {
-            isIntact = ChatLookup.fetch(
-                    clock,
-                    () -> dialect.keepsTombstones() ? editCard(run, card) : api.isIntact(card.channel(), card.id()));
+            var isIntact = (basis == Basis.CLICKED || isCardIntact(run, card))
+                    && areIntact(files, id -> api.isFileIntact(card.channel(), id));
+            return isIntact
+                    ? new PlanCheck.Shown(new PlanProof(dialect.chat(), basis, ids))
+                    : repostMissing(run, state);
         } catch (LookupException e) {
             var why = reportNoAnswer(run, e);
             return dialect.letsOthersEdit()
                     ? new PlanCheck.NotShown(why)
                     : repost(run, new PlanVisibility.MessagesDue(true), why + ", so " + POSTING_PLAIN, state);
         }
-        return isIntact
-                ? checkThread(run, files, isFileIntact, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state)
-                : repostMissing(run, state);
     }
 
-    /// Returns `proof` if these messages are intact.
-    private PlanCheck checkThread(
-            RunId run, List<String> ids, Function<String, Result<Boolean>> isIntact, PlanProof proof, PlanState state) {
+    private PlanCheck checkPlainMessages(RunId run, CardLocation card, List<String> ids, PlanState state) {
         try {
-            var areIntact = ids.stream().allMatch(id -> ChatLookup.fetch(clock, () -> isIntact.apply(id)));
-            return areIntact ? new PlanCheck.Shown(proof) : repostMissing(run, state);
+            return areIntact(ids, id -> api.isIntact(card.channel(), id))
+                    ? new PlanCheck.Shown(new PlanProof(dialect.chat(), Basis.CONFIRMED, ids))
+                    : repostMissing(run, state);
         } catch (LookupException e) {
             var why = reportNoAnswer(run, e);
             return dialect.letsOthersEdit()
                     ? new PlanCheck.NotShown(why)
-                    : new PlanCheck.Shown(new PlanProof(proof.chat(), Basis.DELIVERED, proof.messages()));
+                    : new PlanCheck.Shown(new PlanProof(dialect.chat(), Basis.DELIVERED, ids));
         }
+    }
+
+    private boolean isCardIntact(RunId run, CardLocation card) {
+        return ChatLookup.fetch(
+                clock, () -> dialect.keepsTombstones() ? editCard(run, card) : api.isIntact(card.channel(), card.id()));
+    }
+
+    private boolean areIntact(List<String> ids, Function<String, Result<Boolean>> isIntact) {
+        return ids.stream().allMatch(id -> ChatLookup.fetch(clock, () -> isIntact.apply(id)));
     }
 
     /// Writes the card again as it is. Returns false if it is gone.

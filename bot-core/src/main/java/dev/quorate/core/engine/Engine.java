@@ -159,6 +159,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var expiry = new PlanExpiry(clock);
         var duplicates = new DuplicateClusterGuard(rooms, recorder, clock);
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, otherChats, expiry, clock);
+        recorder.beforeChange(votes::voidWaitingPlans);
 
         var returnedKeys = new ReturnedKeysChecker(revisionTracker, () -> snapshots, clock);
         UnaryOperator<ClusterState> remembering = seen -> {

@@ -61,6 +61,12 @@ public final class DuplicateClusterGuard {
                 .findFirst();
     }
 
+    /// Whether both runs are known to be for one etcd. Observes nothing.
+    boolean areOnSameEtcd(RunProgress one, RunProgress other) {
+        return clusterOf(one).equals(clusterOf(other))
+                || knownOverlaps.get(Set.of(clusterOf(one), clusterOf(other))) instanceof ClusterOverlap.Same;
+    }
+
     private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, RunProgress run) {
         var other = clusterOf(run);
         if (rooms.findQueue(other).isEmpty()) {

@@ -31,6 +31,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -65,6 +66,7 @@ public record PlanRequestHandler(
     private void handle(
             IncomingMessage incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
+        var lastChange = recorder.findLastChange(queue.name());
         var taken = planRequest.preview()
                 ? Optional.<Refusal>empty()
                 : RequestPlanner.mayMakeRoom(planRequest) ? queue.whyBusy() : queue.whyCannotStart();
@@ -80,27 +82,33 @@ public record PlanRequestHandler(
             case RequestPlanner.Made made -> {
                 // Only a plan that can be posted is worth an old snapshot, and a mistyped request is not.
                 planner.makeRoomToStart(planRequest, queue.name());
-                queue.whyCannotStart()
-                        .ifPresentOrElse(
-                                refusal -> notifier.refuseInRoom(incoming, refusal),
-                                () -> propose(incoming, made.plan(), queue));
+                var refusal = queue.whyCannotStart();
+                if (refusal.isPresent()) {
+                    notifier.refuseInRoom(incoming, refusal.get());
+                } else if (!propose(incoming, made.plan(), queue, lastChange)) {
+                    // Each repetition is caused by another plan, so they come to an end.
+                    clock.pause(Duration.ofSeconds(1));
+                    handle(incoming, planRequest, person, queue);
+                }
             }
         }
     }
 
     /// Records the plan, which posts its card. If the same plan is waiting in this room, it points to that one
-    /// instead.
-    private synchronized void propose(IncomingMessage incoming, Plan plan, RunQueue queue) {
+    /// instead. Returns false if the plan must be made again.
+    private synchronized boolean propose(
+            IncomingMessage incoming, Plan plan, RunQueue queue, Optional<RunId> lastChange) {
         var place = incoming.place();
         for (var run : recorder.openRuns(queue.name())) {
             var isWaiting = run.state() == RunState.WAITING && run.request().isOpen(clock.now());
             var isShownHere = run.places().stream().map(Place::room).anyMatch(place.room()::equals);
             if (isWaiting && isSamePlan(run.plan(), plan) && isShownHere) {
                 notifier.tell(place, new Notice.AlreadyAsked(Card.of(run, endpointChooser.chooseEndpoint(run))));
-                return;
+                return true;
             }
         }
-        recorder.propose(toRequest(plan, incoming, queue), place, mirrorPlaces(queue, incoming));
+        return recorder.propose(toRequest(plan, incoming, queue), place, mirrorPlaces(queue, incoming), lastChange)
+                .isPresent();
     }
 
     /// Compares the titles, which name the member however it was typed, and the fingerprints: a plan for a cluster

@@ -160,6 +160,19 @@ public record VoteHandler(
                 () -> dropApprovals("my clock jumped, as it does when a machine is resumed from a snapshot"));
     }
 
+    /// Voids the plans that wait for the cluster which this run is about to change. Their fingerprints are not enough,
+    /// because the same fault can return with other data.
+    public synchronized void voidWaitingPlans(RunProgress changing) {
+        var why = "Plan " + changing.digest().brief() + " (" + changing.plan().title()
+                + ") began to change the cluster while this plan waited. This plan has changed nothing."
+                + " If you still need it, ask again when that run has ended.";
+        for (var run : recorder.openRuns()) {
+            if (run.state() == RunState.WAITING && duplicates.areOnSameEtcd(run, changing)) {
+                recorder.appendHalt(run.run(), new RunEvent.Closed(RunState.VOID, why), HaltCode.CLUSTER_CHANGED);
+            }
+        }
+    }
+
     /// Drops the approvals of all waiting plans. Whoever gave one may have denied the plan in a part of the audit
     /// record that is lost.
     ///

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.VersionEffect;
@@ -52,11 +53,17 @@ public sealed interface ClusterCheck extends Check {
             // A scheduled one does not stand in for the plan's own, because retention deletes it.
             return seen.snapshots().stream()
                     .filter(one -> !one.at().isBefore(since) && !one.isDatedAfter(seen.at()))
-                    .filter(one -> one.provenance().maker() == Provenance.Maker.PLAN)
+                    .filter(one -> one.provenance().maker() == Provenance.Maker.PLAN && !isOfAnotherPlan(one))
                     .findFirst()
                     .map(one -> Verdict.holds("the snapshot has " + Amounts.bytes(one.bytes()) + " and revision "
                             + one.revision() + ", and is stored as " + one.path()))
                     .orElse(Verdict.not("there is no verified snapshot for this plan yet"));
+        }
+
+        /// A plan names its snapshot by the second in which it was made.
+        private boolean isOfAnotherPlan(Snapshot one) {
+            return one.fileName().matches(".*-\\d{8}T\\d{6}Z\\.db")
+                    && !one.fileName().endsWith(Utc.forFileName(since) + ".db");
         }
     }
 

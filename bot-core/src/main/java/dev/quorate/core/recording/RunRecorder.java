@@ -58,7 +58,11 @@ public final class RunRecorder {
 
     private final Map<RunState, Long> closedRunCounts = new ConcurrentHashMap<>();
 
+    /// The run that has last begun a change of each cluster, since this bot started.
+    private final Map<ClusterName, RunId> lastChanges = new ConcurrentHashMap<>();
+
     private volatile Consumer<RunProgress> onProposed = _ -> {};
+    private volatile Consumer<RunProgress> beforeChange = _ -> {};
 
     public RunRecorder(
             AuditRecord audit,
@@ -79,6 +83,15 @@ public final class RunRecorder {
         onProposed = listener;
     }
 
+    /// `listener` gets a run before each of its changes is recorded. It runs outside the lock.
+    public void beforeChange(Consumer<RunProgress> listener) {
+        beforeChange = listener;
+    }
+
+    public Optional<RunId> findLastChange(ClusterName cluster) {
+        return Optional.ofNullable(lastChanges.get(cluster));
+    }
+
     /// Reads what was open when the bot went down.
     public synchronized Collection<RunProgress> loadOpenRuns() {
         openRunsById.clear();
@@ -87,14 +100,27 @@ public final class RunRecorder {
         return List.copyOf(openRunsById.values());
     }
 
-    public synchronized RunProgress propose(Request request, Place place, List<Place> mirrors) {
+    /// Records a plan. Returns empty instead if it must be made again, for one of two reasons:
+    ///
+    /// - A run has changed the cluster since `lastChange` was read, so the plan is for an earlier state.
+    /// - Another plan of the cluster is of the same second, and has run or still can. Backups are named by that
+    ///   second, so one run would take those of the other for its own.
+    public synchronized Optional<RunProgress> propose(
+            Request request, Place place, List<Place> mirrors, Optional<RunId> lastChange) {
         var plan = request.plan();
-        var run = new RunId(RUN_ID_TIME_FORMAT.format(plan.observedAt()) + "-"
-                + plan.digest().brief());
+        var second = RUN_ID_TIME_FORMAT.format(plan.observedAt()) + "-";
+        var isSecondTaken = audit.runs(plan.ask().cluster()).stream()
+                .filter(other -> other.value().startsWith(second))
+                .map(this::progress)
+                .anyMatch(other -> !other.state().isOver() || other.begun() > 0);
+        if (isSecondTaken || !findLastChange(plan.ask().cluster()).equals(lastChange)) {
+            return Optional.empty();
+        }
+        var run = new RunId(second + plan.digest().brief());
         var entry = new RunEntry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
         var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)), Optional.empty());
         onProposed.accept(proposed);
-        return proposed;
+        return Optional.of(proposed);
     }
 
     /// Records what needs neither a vote nor a run, and shows no card for it.
@@ -126,12 +152,20 @@ public final class RunRecorder {
     }
 
     /// Appends the intention to do a step. Returns false instead if somebody has said `stop`.
-    public synchronized boolean appendUnlessStopped(RunId run, RunEvent.Intended event) {
-        var free = !progress(run).stopAsked();
-        if (free) {
-            append(run, event);
+    public boolean appendUnlessStopped(RunId run, RunEvent.Intended event) {
+        var progress = progress(run);
+        if (!progress.stopAsked() && progress.changesAnythingUpTo(event.mark())) {
+            // In this order, a new plan is either not recorded, or already open when the listener looks.
+            lastChanges.put(progress.plan().ask().cluster(), run);
+            beforeChange.accept(progress);
         }
-        return free;
+        synchronized (this) {
+            var free = !progress(run).stopAsked();
+            if (free) {
+                append(run, event);
+            }
+            return free;
+        }
     }
 
     /// Appends an event for a person's command. Returns empty if the run has ended in the meantime.

@@ -235,7 +235,11 @@ public record RunProgress(
 
     /// Whether this step is the first one that changes something.
     public boolean isFirstChange(Mark step) {
-        return !hasChangedAnything() && changesAnything(request.plan(), step.step());
+        return !hasChangedAnything() && changesAnythingUpTo(step);
+    }
+
+    public boolean changesAnythingUpTo(Mark step) {
+        return changesAnything(request.plan(), step.step());
     }
 
     /// Returns the points of no return that were or may have been passed, in order.

@@ -386,8 +386,7 @@ final class PointInTimeRestorer {
                 .orElseThrow(() -> new IOException("the log lacks revision " + target.revision()))
                 .at();
         var at = Collections.max(List.of(received, base.at().plusMillis(1)));
-        var name = ports.cluster() + "-replayed-" + ScheduledSnapshotTaker.TIMESTAMP.format(at) + "-r"
-                + target.revision() + ".db";
+        var name = ports.cluster() + "-replayed-" + Utc.forFileName(at) + "-r" + target.revision() + ".db";
         var changes = reading.supply(target.stretch(), baseRevision, target.revision());
         replaying.lock();
         try {

@@ -5,21 +5,17 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 
 /// Takes one cluster's scheduled snapshots.
 final class ScheduledSnapshotTaker {
-    static final DateTimeFormatter TIMESTAMP =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final SnapshotPorts ports;
@@ -98,7 +94,7 @@ final class ScheduledSnapshotTaker {
 
     private Snapshot save(Url endpoint, Cancellation cancel) throws IOException {
         cancel.throwIfCanceled();
-        var name = ports.scheduledPrefix() + TIMESTAMP.format(clock.now()) + ".db";
+        var name = ports.scheduledPrefix() + Utc.forFileName(clock.now()) + ".db";
         var watchdog = new TransferWatchdog(endpoint, cancel);
         var outcome = ports.source().save(name, endpoint, watchdog);
         if (outcome instanceof CallOutcome.Done) {

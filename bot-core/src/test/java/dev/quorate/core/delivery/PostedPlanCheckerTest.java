@@ -170,6 +170,21 @@ final class PostedPlanCheckerTest {
     }
 
     @Test
+    void a_file_that_the_chat_does_not_confirm_counts_only_once_its_plan_is_in_plain_messages() {
+        post.rendering.hideSteps();
+        isPosted();
+        post.chat.script(method -> method.startsWith("post") ? Fate.WELL : Fate.BROKEN_BEFORE);
+
+        assertThat(plans.check(story.run(), true))
+                .isEqualTo(new PlanCheck.NotShown(
+                        "Chat does not confirm that it is still there, so I am posting the plan as plain messages"));
+
+        post.collect();
+        post.run(Duration.ofMinutes(3));
+        assertThat(proof(true).messages()).hasSizeGreaterThan(2).hasSameSizeAs(parts());
+    }
+
+    @Test
     void a_card_that_goes_missing_twice_is_replaced_by_plain_messages() {
         isPosted();
         for (var time = 2; time <= 3; time++) {

@@ -17,6 +17,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.SampleRuns;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,8 @@ final class RunRecorderTest {
                 new EndpointChooser(List.of()),
                 new CheckpointSender(CheckpointRecipients.NOBODY, notifier),
                 clock);
-        var run = failing.propose(SampleRuns.request(), SampleRuns.PLACE, List.of())
+        var run = failing.propose(SampleRuns.request(), SampleRuns.PLACE, List.of(), Optional.empty())
+                .orElseThrow()
                 .run();
         kept.set(journal);
         var end = new RunEvent.Closed(RunState.EXPIRED, "Nobody decided.");
@@ -84,7 +86,8 @@ final class RunRecorderTest {
     @Test
     void a_word_to_a_run_that_has_just_ended_is_not_put_on_record_and_is_no_bug() {
         var run = runRecorder
-                .propose(SampleRuns.request(), SampleRuns.PLACE, List.of())
+                .propose(SampleRuns.request(), SampleRuns.PLACE, List.of(), Optional.empty())
+                .orElseThrow()
                 .run();
         var word = new RunEvent.VoteRefused("dave", "unix:dave", new Refusal("a.", "b.", "c."));
         assertThat(runRecorder.appendIfOpen(run, word)).isPresent();

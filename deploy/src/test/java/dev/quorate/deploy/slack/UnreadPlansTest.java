@@ -102,8 +102,12 @@ final class UnreadPlansTest {
         stage.slack().faults().only("conversations.replies");
         stage.slack().faults().serverErrors(Integer.MAX_VALUE);
         types(SlackPeople.BOB, plan, " on lost because I have read it");
-        assertThat(proof(plan).basis()).isEqualTo(PlanProof.Basis.DELIVERED);
-        assertThat(proof(plan).messages()).hasSize(2).startsWith(plan.card());
+        assertThat(refusal(plan)).contains("I am posting the plan as plain messages");
+
+        Await.until("the plain messages", () -> file(plan).matches("[\\d.]+( [\\d.]+)+"));
+        types(SlackPeople.BOB, plan, " on lost because I have read it again");
+        assertThat(proof(plan).basis()).isEqualTo(PlanProof.Basis.CONFIRMED);
+        assertThat(proof(plan).messages()).doesNotContain(plan.card());
     }
 
     private PlanProof proof(OpenPlan plan) {

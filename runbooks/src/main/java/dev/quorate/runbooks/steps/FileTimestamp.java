@@ -1,20 +1,17 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
+import dev.quorate.core.cluster.Utc;
 
-/// The time of the observation as part of a file's name: `20261122T021140Z`.
+/// The time of the observation as part of a file's name: `20261122T021140Z`. No two runs of a cluster
+/// have the same, because `RunRecorder.propose` takes only one plan for each second.
 public final class FileTimestamp {
     private static final String PREFIX = "quorate-";
-    private static final DateTimeFormatter FORM =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private FileTimestamp() {}
 
     public static String of(ClusterState seen) {
-        return FORM.format(seen.at());
+        return Utc.forFileName(seen.at());
     }
 
     /// Returns the suffix for files that are set aside or copied.

@@ -37,14 +37,16 @@ final class ConfiguredTwiceTest {
     }
 
     @Test
-    void the_second_of_two_restarts_waits_also_after_a_restart_of_the_bot() throws InterruptedException {
+    void a_run_voids_the_plan_of_the_other_entry_and_holds_it_also_after_a_restart_of_the_bot()
+            throws InterruptedException {
         var first = bot.plan("restart member 10.0.1.2 on prod-eu because it leaks");
         var second = bot.plan("restart member etcd3 on staging because it leaks");
         stopsHalfWay(first);
 
-        assertThat(bot.refusal("bob", "approve " + second)).contains("prod-eu is the same etcd as staging", HELD);
+        assertThat(bot.refusal("bob", "approve " + second)).contains("is over: void");
         bot.dieAndReturn();
-        assertThat(bot.refusal("bob", "approve " + second)).contains("prod-eu is the same etcd as staging", HELD);
+        assertThat(bot.refusal("alice", "restart member etcd3 on staging"))
+                .contains("prod-eu is the same etcd as staging", HELD);
         assertThat(bot.cluster.acts()).noneMatch(act -> act.contains("10.0.1.3"));
     }
 

@@ -37,9 +37,9 @@ class EngineTest {
             bot.interceptor.before("Fence", () -> bot.stops("bob"));
             bot.says("bob", "approve " + first);
             bot.awaits(RunState.STOPPED);
-            assertThat(bot.refusal("bob", "approve " + second))
+            assertThat(bot.refusal("bob", "approve " + second)).contains("is over: void");
+            assertThat(bot.refusal("alice", ASK))
                     .contains("Plan " + first + " has not ended yet (stopped), and only one plan can run");
-            assertThat(bot.refusal("alice", ASK)).contains("has not ended yet");
             assertThat(bot.kinds()).isEqualTo("Fence");
         }
     }
