@@ -8,7 +8,7 @@ upgrade_to=3.6.17
 # into the log, so the members have to snapshot soon. No client runs yet: these restarts are not part of the story.
 set_stage_for_care() {
   local host
-  set_stage
+  set_stage --etcd 3.5.36
   for host in "${members[@]}"; do
     printf '%s\n' "ETCD_QUOTA_BACKEND_BYTES=$((quota_mib << 20))" ETCD_SNAPSHOT_COUNT=100 \
       | lab ssh "$host" 'sudo sed -i /ETCD_ENABLE_V2/d /etc/etcd.env && sudo tee -a /etc/etcd.env && sudo systemctl restart etcd' >/dev/null

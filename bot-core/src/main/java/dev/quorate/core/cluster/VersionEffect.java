@@ -209,6 +209,13 @@ public enum VersionEffect {
                 .toList();
     }
 
+    /// Returns the bugs that speak against upgrading this release to the next minor version. A newer patch cures each.
+    public static List<VersionEffect> ofLeaving(Version version) {
+        return of(version, Moment.UPGRADING).stream()
+                .filter(row -> row != V2_WRITES_STOP_START)
+                .toList();
+    }
+
     /// Returns the effects that speak against installing `to` on a member that runs `from`.
     public static List<VersionEffect> ofInstalling(Version from, Version to) {
         return Arrays.stream(values())

@@ -244,9 +244,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
 
     /// Returns the bugs that a newer patch cures. Writes through the v2 API are left to [RemovedFlagCheck].
     private List<VersionEffect> upgradeBugsOf(Version version) {
-        return VersionEffect.of(version, VersionEffect.Moment.UPGRADING).stream()
-                .filter(row -> !to.hasSameMinor(version) && row != VersionEffect.V2_WRITES_STOP_START)
-                .toList();
+        return to.hasSameMinor(version) ? List.of() : VersionEffect.ofLeaving(version);
     }
 
     /// Warns if the target release has known faults of its own.

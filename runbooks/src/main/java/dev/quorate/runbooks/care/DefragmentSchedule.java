@@ -139,6 +139,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .flatMap(one -> checkDiskSpace(one, refusals)
                         .or(() -> checkLivenessLimit(one, refusals))
                         .or(() -> checkEtcdVersion(one, refusals))
+                        .or(() -> checkLeaderCanMove(one, refusals))
                         .stream())
                 .findFirst();
     }
@@ -203,6 +204,22 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                 Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
                         + " release, one member at a time."));
+    }
+
+    /// Leases expire while the leader is blocked, which is worth it only if writes are refused already.
+    private Optional<Refusal> checkLeaderCanMove(MemberPause one, RefusalFactory refusals) {
+        return refusals.refuseIf(
+                staysLeader(one.of()) && !now.health().isFull(),
+                RefusalCode.WRONG_MEMBER_ROLE,
+                one.of().where() + " is the leader, and I cannot move leadership now. No client could renew a lease"
+                        + " while that member is being defragmented.",
+                Remedy.diagnose().withCaution("Finish the upgrade or the membership change first."));
+    }
+
+    private boolean staysLeader(MemberDatabase one) {
+        return now.isLeader(one.member())
+                && now.health().quorum().healthy() > 1
+                && chooseNextLeader(one.member()).isEmpty();
     }
 
     List<Step> steps() {
@@ -273,9 +290,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                     .ifPresent(version -> remarks.add(VersionHazards.warn(row, version)));
         }
         members().stream()
-                .filter(one -> now.isLeader(one.member())
-                        && now.health().quorum().healthy() > 1
-                        && chooseNextLeader(one.member()).isEmpty())
+                .filter(this::staysLeader)
                 .forEach(one -> remarks.add(
                         Remark.Kind.WARNING,
                         one.where() + " stays the leader, because I do not move leadership during an upgrade or a"

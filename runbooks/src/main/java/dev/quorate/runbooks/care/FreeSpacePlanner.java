@@ -44,6 +44,9 @@ final class FreeSpacePlanner {
     /// under NOSPACE it cannot.
     private final boolean willCompact;
 
+    /// A mass deletion that nobody has confirmed, and whose keys the compaction removes from etcd's history.
+    private final Optional<KeyLoss> deletedKeys;
+
     FreeSpacePlanner(PlanContext now) {
         this.now = now;
         health = now.health();
@@ -57,6 +60,7 @@ final class FreeSpacePlanner {
         willCompact = health.isFull()
                 || (isWithoutKubernetes()
                         && usage.filter(read -> read.historyBytes() == 0).isEmpty());
+        deletedKeys = willCompact ? KeyLoss.in(now.seen()).filter(KeyLoss::isInHistory) : Optional.empty();
     }
 
     private boolean isWithoutKubernetes() {
@@ -176,10 +180,14 @@ final class FreeSpacePlanner {
             remarks.add(Remark.Kind.CAUSE, "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
         }
         if (willCompact) {
-            KeyLoss.in(now.seen())
-                    .filter(KeyLoss::isInHistory)
-                    .map(FreeSpacePlanner::warnOfDeletedKeys)
-                    .ifPresent(remarks::add);
+            deletedKeys.ifPresent(loss -> {
+                remarks.add(warnOfDeletedKeys(loss));
+                remarks.add(Remark.Kind.SAVES_FIRST, "I save a snapshot first, which keeps etcd's history.");
+                remarks.add(
+                        Remark.Kind.REMINDER,
+                        "If the deletion was a mistake and this plan has saved a snapshot, `restore keys * from "
+                                + loss.before().revision() + "` reads the keys from it.");
+            });
             remarks.add(
                     Remark.Kind.DATA_RISK,
                     "Every key keeps its current value, but the history before revision " + health.revision()
@@ -200,22 +208,21 @@ final class FreeSpacePlanner {
     private static Remark warnOfDeletedKeys(KeyLoss loss) {
         return Remark.of(
                 Remark.Kind.DELETED_KEYS,
-                "This plan destroys deleted keys. "
+                "This plan removes "
                         + (loss.before().keys() - loss.history().now().keys())
-                        + " keys that were deleted after revision "
-                        + loss.before().revision()
-                        + " can still be read from etcd's history. After this plan, that is no longer possible. "
-                        + loss.snapshot()
-                                .map(snapshot ->
-                                        "The last snapshot before that has revision " + snapshot.revision() + ".")
-                                .orElse("I have no snapshot from before that.")
+                        + " deleted keys from etcd's history. They were deleted after revision "
+                        + loss.before().revision() + ", and only a snapshot or a change log has them afterwards."
                         + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".");
     }
 
     private List<Step> steps(DefragmentSchedule schedule) {
         var steps = new ArrayList<Step>();
+        if (deletedKeys.isPresent() && !schedule.isEmpty()) {
+            steps.add(now.snapshotStep());
+        }
         if (willCompact) {
-            schedule.members().forEach(one -> steps.add(compactStep(one, steps.isEmpty())));
+            var members = schedule.members();
+            members.forEach(one -> steps.add(compactStep(one, one.equals(members.getFirst()))));
         }
         steps.addAll(schedule.steps());
         steps.add(new Step(

@@ -82,7 +82,9 @@ public final class RestartMember extends BuiltInRunbook {
         }
         if (now.health().healthy(member)) {
             var restart = new MemberRestart(now, member, place);
-            var refusal = MemberGuards.of(now, refusals, place).checkRestart(member);
+            var refusal = MemberGuards.of(now, refusals, place)
+                    .checkRestart(member)
+                    .or(() -> new RollingUpgrade(now, List.of(restart)).refuseHazard(refusals));
             return refusal.isPresent() ? refusal.get() : planWhileUp(now, restart);
         }
         var refusal = MemberGuards.of(now, refusals, place).checkStart(member);

@@ -93,7 +93,7 @@ public final class RestartMembers extends BuiltInRunbook {
             PlanContext now, List<Member> order, List<MemberRestart> ready, RefusalFactory refusals) {
         if (ready.size() == order.size()) {
             var upgrade = new RollingUpgrade(now, ready);
-            var refusal = upgrade.refuseMixedVersions(refusals);
+            var refusal = upgrade.refuseMixedVersions(refusals).or(() -> upgrade.refuseHazard(refusals));
             return refusal.isPresent() ? refusal.get() : plan(now, ready, upgrade);
         }
         var member = order.get(ready.size());

@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
+import dev.quorate.core.detect.facts.HostSettings;
+import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -108,14 +110,70 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                 Remedy.beforeAskingAgain("Install the same minor version on all hosts, but do not restart etcd.")));
     }
 
+    /// Refuses restarts that meet a known bug or lose a setting, where another release or an edit avoids that.
+    Optional<Refusal> refuseHazard(RefusalFactory refusals) {
+        return versionSteps()
+                .flatMap(step -> refuseBuggyRelease(step, refusals).stream())
+                .findFirst()
+                .or(() -> restarts.stream()
+                        .flatMap(restart -> refuseRenamedSettings(restart, refusals).stream())
+                        .findFirst());
+    }
+
+    /// A rollback is never refused. Nor is a restart without an upgrade during an alarm, which it may be the cure for.
+    private Optional<Refusal> refuseBuggyRelease(VersionStep step, RefusalFactory refusals) {
+        return switch (step.kind()) {
+            case NEXT_MINOR ->
+                refuseBugs(step.from(), VersionEffect.ofLeaving(step.from()), refusals)
+                        .or(() -> refuseBugs(step.to(), VersionEffect.ofInstalling(step.from(), step.to()), refusals));
+            case NEWER_PATCH -> refuseBugs(step.to(), VersionEffect.ofInstalling(step.from(), step.to()), refusals);
+            case NONE ->
+                VersionEffect.RESTART_PANICS.in(step.to())
+                                && now.health().alarms().isEmpty()
+                        ? refuseBugs(step.to(), List.of(VersionEffect.RESTART_PANICS), refusals)
+                        : Optional.empty();
+            case OLDER_PATCH, BACK, TOO_OLD, TOO_NEW -> Optional.empty();
+        };
+    }
+
+    /// Names the bug that was fixed last, so that one installation is enough.
+    private static Optional<Refusal> refuseBugs(Version version, List<VersionEffect> bugs, RefusalFactory refusals) {
+        return bugs.stream()
+                .max(Comparator.comparing(bug -> bug.next(version).orElseThrow()))
+                .map(bug -> refusals.refuse(
+                        RefusalCode.UNSUPPORTED_VERSION,
+                        "etcd " + version + " " + bug.effect() + " (" + bug.source() + ").",
+                        Remedy.beforeAskingAgain(
+                                "First install etcd " + bug.next(version).orElseThrow()
+                                        + " or a later " + VersionStep.line(version)
+                                        + " on every host that runs or would start "
+                                        + version + ", one host at a time.")));
+    }
+
+    private Optional<Refusal> refuseRenamedSettings(MemberRestart restart, RefusalFactory refusals) {
+        var host = restart.place().address();
+        var settings = HostSettings.of(host, now.seen());
+        return restart.place()
+                .host()
+                .unit()
+                .flatMap(unit -> listIgnoredSettings(restart).stream()
+                        .flatMap(name -> RenamedFlag.of(name).stream())
+                        .map(flag -> settings.locate(flag.name()).edit(flag.adviseReplacement(unit)))
+                        .reduce(SettingEdit::and)
+                        .map(edit -> refusals.refuse(
+                                RefusalCode.HOST_NOT_READY,
+                                "The etcd that is installed on " + host
+                                        + " knows a setting only by its new name, and would silently ignore the old"
+                                        + " one.",
+                                Remedy.of(edit.toCure(host)).thenAskAgain())));
+    }
+
     Remarks remarks() {
         var remarks = new LinkedHashSet<Remark>();
         versionChanges().forEach(step -> remarks.add(describeChange(step)));
         findMinorUpgrade().ifPresent(step -> {
             remarks.add(describeRollback(step));
-            versionSteps()
-                    .filter(one -> one.kind() == Kind.NEXT_MINOR)
-                    .forEach(one -> remarks.addAll(describePitfalls(one)));
+            remarks.addAll(describePitfalls(step));
             restarts.forEach(restart -> warnOfIgnoredSettings(restart).ifPresent(remarks::add));
         });
         versionChanges().stream()
@@ -167,13 +225,9 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                                 + ". To roll back before then, " + before + "."));
     }
 
-    /// Leaves out the effect about v2 writes: where it applies, the plan is refused.
     private static List<Remark> describePitfalls(VersionStep step) {
         var line = VersionStep.line(step.to());
         var traps = new ArrayList<Remark>();
-        VersionEffect.of(step.from(), VersionEffect.Moment.UPGRADING).stream()
-                .filter(row -> row != VersionEffect.V2_WRITES_STOP_START)
-                .forEach(row -> traps.add(VersionHazards.warn(row, step.from())));
         switch (line) {
             case "3.5" ->
                 traps.add(Remark.of(
@@ -193,28 +247,30 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         return traps;
     }
 
-    /// etcd starts with such a setting, and no longer does what it says.
+    /// These have no successor, or the plan would have been refused.
     private static Optional<Remark> warnOfIgnoredSettings(MemberRestart restart) {
+        var names = listIgnoredSettings(restart);
         return restart.versionChange()
-                .flatMap(step -> restart.place().host().unit().flatMap(unit -> {
-                    var names = Stream.concat(
-                                    EtcdCommand.of(unit).stream()
-                                            .flatMap(command -> command.variables().keySet().stream()),
-                                    unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
-                            .filter(name -> name.matches("[a-z0-9-]+")
-                                    && DroppedFlags.of(name, step.to()).isPresent())
-                            .toList();
-                    return names.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(Remark.of(
-                                    Remark.Kind.WARNING,
-                                    "etcd " + step.to() + " ignores these settings on "
-                                            + restart.place().address() + ": " + String.join(", ", names) + "."
-                                            + names.stream()
-                                                    .flatMap(name -> RenamedFlag.of(name).stream())
-                                                    .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
-                                                    .collect(Collectors.joining())));
-                }));
+                .filter(_ -> !names.isEmpty())
+                .map(step -> Remark.of(
+                        Remark.Kind.WARNING,
+                        "etcd " + step.to() + " ignores these settings on "
+                                + restart.place().address() + ": " + String.join(", ", names) + "."));
+    }
+
+    /// The next minor version starts with such a setting, and no longer does what it says.
+    private static List<String> listIgnoredSettings(MemberRestart restart) {
+        var step = restart.versionChange().orElse(null);
+        var unit = restart.place().host().unit().orElse(null);
+        if (step == null || unit == null || step.kind() != Kind.NEXT_MINOR) {
+            return List.of();
+        }
+        return Stream.concat(
+                        EtcdCommand.of(unit).stream().flatMap(command -> command.variables().keySet().stream()),
+                        unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
+                .filter(name -> name.matches("[a-z0-9-]+")
+                        && DroppedFlags.of(name, step.to()).isPresent())
+                .toList();
     }
 
     private static boolean hasStrictAuth(Version version) {

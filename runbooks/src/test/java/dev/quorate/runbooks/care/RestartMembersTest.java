@@ -32,7 +32,7 @@ class RestartMembersTest {
     private static final String ONE = "StopMember UnmaskAndReload Start";
     private static final String ALL = ONE + " " + ONE + " MoveLeader " + ONE;
 
-    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.16");
+    private final TestBot bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.36");
     private final int before = begin(bot);
 
     /// Returns how many acts that took.
@@ -219,7 +219,7 @@ class RestartMembersTest {
         bot.interceptor.before("Start", () -> install("3.6.17", 3));
 
         assertThat(runs("restart members", RunState.NEEDS_PERSON))
-                .contains("the plan is for etcd 3.5.16, and 10.0.1.3 now has 3.6.17");
+                .contains("the plan is for etcd 3.5.36, and 10.0.1.3 now has 3.6.17");
         assertThat(stopped()).containsExactly("10.0.1.1");
     }
 
@@ -255,11 +255,8 @@ class RestartMembersTest {
                 .extracting(Step::title)
                 .containsExactly("Start etcd2.service on 10.0.1.2");
         assertThat(String.join("\n", plan.remarks()))
-                .contains(
-                        "The upgrade becomes final with the restart of 10.0.1.2,",
-                        "no v2 API",
-                        "may keep removed members");
-        assertThat(bot.answer("alice", "version")).contains("3.6.17").doesNotContain("3.5.16");
+                .contains("The upgrade becomes final with the restart of 10.0.1.2,", "no v2 API");
+        assertThat(bot.answer("alice", "version")).contains("3.6.17").doesNotContain("3.5.36");
     }
 
     @Test
@@ -268,7 +265,7 @@ class RestartMembersTest {
         runs("restart member 10.0.1.1", RunState.DONE);
         runs("restart member 10.0.1.3", RunState.DONE);
 
-        install("3.5.16", 1);
+        install("3.5.36", 1);
         assertThat(plan("restart member 10.0.1.1").remarks())
                 .anyMatch(words -> words.contains("downgrades from 3.6.17"));
         install("3.6.17", 2);
@@ -279,7 +276,7 @@ class RestartMembersTest {
     @CsvSource(delimiter = '|', textBlock = """
         3.4.37 | would not come back from a restart: etcd 3.4.37 is installed, and the cluster runs 3.5
         3.7.4  | one minor version at a time
-        3.6.17 | 10.0.1.1 has 3.5.16, 10.0.1.2 has 3.5.16, 10.0.1.3 has 3.6.17
+        3.6.17 | 10.0.1.1 has 3.5.36, 10.0.1.2 has 3.5.36, 10.0.1.3 has 3.6.17
         """)
     void a_version_that_does_not_fit_is_refused(String version, String words) throws InterruptedException {
         install(version, 3);
@@ -289,11 +286,15 @@ class RestartMembersTest {
 
     @Test
     void a_database_that_3_6_would_misread_is_refused() throws InterruptedException {
-        bot.cluster.wipeMemberData(3);
-        runs("replace member 10.0.1.3", RunState.DONE);
-        install("3.6.17", 1, 2, 3);
+        try (var old = new TestBot(new SimulatedCluster.Size(3, 0, 0), "3.5.16")) {
+            old.interceptor.showLogs();
+            old.cluster.wipeMemberData(3);
+            old.runs("replace member 10.0.1.3");
+            old.awaits(RunState.DONE);
+            List.of(1, 2, 3).forEach(host -> old.cluster.install(host, new Version(3, 6, 17)));
 
-        assertThat(bot.refusal("alice", "restart members")).contains("still lists 10.0.1.3 as a learner");
+            assertThat(old.refusal("alice", "restart members")).contains("still lists 10.0.1.3 as a learner");
+        }
     }
 
     @ParameterizedTest

@@ -251,6 +251,23 @@ class SpaceRunsTest {
     }
 
     @Test
+    void a_leader_that_cannot_hand_over_is_defragmented_only_to_end_an_alarm() throws InterruptedException {
+        reopen(5, "3.6.17");
+        fillFor("defragment cluster");
+        var _ = bot.cluster.call(
+                new EtcdCall.Add(new Url("http", "10.0.1.9", 2380), false),
+                bot.watched().inventory().endpoints().getFirst(),
+                Duration.ofSeconds(5));
+
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("10.0.1.1 is the leader", "renew a lease");
+        assertThat(bot.plan("defragment member 10.0.1.2")).isNotEmpty();
+
+        fillFor("free space");
+        assertThat(bot.card("alice", "free space").plan().remarks())
+                .anyMatch(remark -> remark.contains("10.0.1.1 stays the leader"));
+    }
+
+    @Test
     void a_blocked_member_is_a_note_and_no_reason_for_a_repair() throws InterruptedException {
         bot.cluster.databases().slowDown(Duration.ofHours(2));
         somebodyDefragments(2);

@@ -22,6 +22,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
@@ -104,13 +105,21 @@ class DeletedKeysTest {
     }
 
     @Test
-    void the_card_of_free_space_shows_the_deleted_keys_as_its_loss() throws InterruptedException {
+    void free_space_saves_the_deleted_keys_before_it_compacts_them() throws InterruptedException {
         bot.cluster.databases().fill(1 << 20, 1500L << 20, 0, 2L << 30);
 
         var card = (Notice.CardShown) bot.reply("alice", "free space because it is time");
 
-        assertThat(PlanText.card(card.card().request().plan())).contains("Data loss  This plan destroys deleted keys");
+        assertThat(PlanText.card(card.card().request().plan()))
+                .containsPattern("Data loss  This plan removes \\d+ deleted keys");
         assertThat(card.text()).contains("deleted after revision 42");
+        assertThat(card.card().plan().step(1).action()).isInstanceOf(Action.SaveSnapshot.class);
+
+        var told = bot.told();
+        bot.approve(card.card());
+
+        assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("`restore keys * from 42`");
+        assertThat(bot.cluster.listSnapshots()).hasSize(2);
     }
 
     @ParameterizedTest
