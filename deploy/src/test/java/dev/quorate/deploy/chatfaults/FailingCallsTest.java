@@ -45,7 +45,7 @@ final class FailingCallsTest {
         slack      ; POST files.completeUploadExternal                  ; long         ; ON_PLAIN_MESSAGES
         slack      ; POST conversations.replies                         ; long         ; ON_PLAIN_MESSAGES
         slack      ; POST (conversations.history|chat.postMessage card) ;              ; ON_PLAIN_MESSAGES
-        slack      ; POST chat.getPermalink                             ; long, click  ; ON_CARD
+        slack      ; POST chat.getPermalink                             ; long, click  ; ON_PLAIN_MESSAGES
         discord    ; GET gateway/bot                                    ; once, click  ; ON_CARD
         discord    ; GET users/@me                                      ; once, click  ; ON_CARD
         discord    ; .* applications/.*                                 ;              ; ON_CARD
