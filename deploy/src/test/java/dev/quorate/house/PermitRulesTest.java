@@ -119,9 +119,9 @@ final class PermitRulesTest {
     }
 
     @Test
-    void only_votes_and_orders_take_a_permit_from_a_decision() {
+    void only_votes_orders_and_owed_stops_take_a_permit_from_a_decision() {
         assertThat(namesOf(originsOf(all, PermitRulesTest::takesPermit)))
-                .containsExactly("Permitted", "RunControlHandler", "RunResumer", "VoteHandler");
+                .containsExactly("Permitted", "ReturnedHostStopper", "RunControlHandler", "RunResumer", "VoteHandler");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -124,12 +125,41 @@ public record ClusterState(
     }
 
     /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
-    /// member list has the member of its log.
+    /// member list has the member of its log. Or a plan has retired it, and no etcd runs there.
     public boolean isRetired(Address host) {
         Predicate<MemberId> isListed =
                 id -> lastMemberList().stream().map(Member::id).anyMatch(id::equals);
-        return seemsRetired(host)
-                && wal(host).filter(log -> isListed.test(log.member())).isEmpty();
+        var runs = findAnswerAt(host).isPresent() || unit(host).stream().anyMatch(HostView.UnitFacts::running);
+        return (isRetiredByPlan(host) && !runs)
+                || (seemsRetired(host)
+                        && wal(host).filter(log -> isListed.test(log.member())).isEmpty());
+    }
+
+    /// Whether a plan has removed this host or declared it lost, so that its data is not the cluster's at any
+    /// revision. That does not hold for the data of a member that was added later, nor for data that the cluster
+    /// has lost. A pod comes back under its name, so it is never retired.
+    public boolean isRetiredByPlan(Address host) {
+        var retirement = lineage.trail().retirements().get(host);
+        if (retirement == null || pod(host).isPresent()) {
+            return false;
+        }
+        var identity = wal(host)
+                .or(() -> findAnswerAt(host)
+                        .map(view -> new HostView.WalIdentity(
+                                view.status().memberId(), view.status().clusterId())));
+        var isLaterMember = identity.stream()
+                .anyMatch(ids -> lineage.current().equals(Optional.of(ids.cluster()))
+                        && !ids.member().equals(retirement.member())
+                        && !Lineage.isFounder(ids.member(), this));
+        var hasLostData = Copy.on(host, this).stream().anyMatch(copy -> copy.timeline() == Copy.Timeline.LOST);
+        return !isLaterMember && !hasLostData;
+    }
+
+    /// Returns the observation as if no etcd answered on these hosts.
+    public ClusterState withoutEndpointsOn(Collection<Address> absent) {
+        return with(endpoints.stream()
+                .filter(view -> !absent.contains(nameOf(view)))
+                .toList());
     }
 
     /// Whether this host is out of reach, and has left the cluster. A stopped member's database may know better than

@@ -179,7 +179,7 @@ public record SplitBrain(List<Side> sides) {
         var sides = new ArrayList<Side>();
         for (var host : seen.addresses()) {
             var wal = seen.wal(host);
-            if (wal.isPresent() && !seen.seemsRetired(host)) {
+            if (wal.isPresent() && !seen.seemsRetired(host) && !seen.isRetiredByPlan(host)) {
                 var listed = seen.database(host).map(DatabaseEnd::members).orElse(List.of());
                 if (listed.size() != 1
                         || !listed.getFirst().id().equals(wal.get().member())) {
@@ -197,7 +197,7 @@ public record SplitBrain(List<Side> sides) {
         for (var host : seen.addresses()) {
             var wal = seen.wal(host);
             var isPlaced = groups.stream().anyMatch(group -> group.hosts().contains(host));
-            if (isPlaced || seen.seemsRetired(host) || wal.isEmpty()) {
+            if (isPlaced || seen.seemsRetired(host) || seen.isRetiredByPlan(host) || wal.isEmpty()) {
                 continue;
             }
             var missing = all.stream()

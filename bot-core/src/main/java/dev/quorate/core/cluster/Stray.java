@@ -32,6 +32,7 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
                 .toList());
         return rest.health() instanceof ClusterHealth.Clear health
                         && health.quorum().holds()
+                        && !health.healthyVoters().stream().map(Member::address).allMatch(seen::isRetiredByPlan)
                 ? health.members().stream()
                         .filter(member -> rest.isEndpointOf(member, silent) && !health.healthy(member))
                         .findFirst()

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// is a [Stray].
 ///
 /// - `health`: of the cluster without them
-/// - `wereRetired`: whether a plan has set a member's data aside on each. Otherwise they may be another cluster's
+/// - `wereRetired`: whether a plan has taken each of them out. Otherwise they may be another cluster's
 public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolean wereRetired) {
     private static final String SET_ASIDE_BY_PLAN = "member.quorate-";
 
@@ -36,6 +36,7 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
                 .filter(view -> others.stream().noneMatch(view::equals))
                 .toList());
         if (others.isEmpty()
+                || side.hosts().stream().allMatch(seen::isRetiredByPlan)
                 || !(rest.health() instanceof ClusterHealth.Clear health)
                 || !health.quorum().holds()
                 || !seen.lineage().accepts(health.id())
@@ -43,9 +44,10 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
             return Optional.empty();
         }
         var hosts = others.stream().map(seen::nameOf).distinct().sorted().toList();
-        var wereRetired = hosts.stream().allMatch(host -> hasDataSetAside(host, seen))
-                && seen.lineage().current().equals(Optional.of(health.id()))
+        var wereEmptied = hosts.stream().allMatch(host -> hasDataSetAside(host, seen))
                 && others.stream().allMatch(view -> listsOnly(view, hosts));
+        var wereRetired = (wereEmptied || hosts.stream().allMatch(seen::isRetiredByPlan))
+                && seen.lineage().current().equals(Optional.of(health.id()));
         var isLoneAndBehind = health.voters().size() > 1
                 && others.stream()
                         .allMatch(view -> view.isServing()

@@ -24,7 +24,10 @@ record TrustedMemberList(List<Member> members, Optional<Copy> source) {
             return new TrustedMemberList(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
-                .filter(host -> !givenUp.contains(host) && !seen.seemsRetired(host) && isOfThisCluster(host, seen))
+                .filter(host -> !givenUp.contains(host)
+                        && !seen.seemsRetired(host)
+                        && !seen.isRetiredByPlan(host)
+                        && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
                 .map(host -> new TrustedMemberList(

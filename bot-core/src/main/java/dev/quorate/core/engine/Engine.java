@@ -322,16 +322,23 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> observeAtStart() throws InterruptedException {
         var observed = new Observer(clock).observeAtStart(clusters());
-        observed.forEach(revisionTracker::noteFirstFolders);
+        observed.forEach(revisionTracker::noteFirstHosts);
         return observed.stream().map(StatusHeadline::of).toList();
     }
 
-    /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A
-    /// late call cannot allow a late approval, because each vote checks the time itself.
+    /// Closes expired plans, resumes runs that stalled because the store failed, and stops retired hosts that are
+    /// back. Call it about once a second. A late call cannot allow a late approval, because each vote checks the
+    /// time itself.
     public void runPeriodicTasks() {
         votes.closeExpiredPlans();
         votes.applyRecordedVotes();
         runResumer.resumeAbandoned();
+        for (var queue : rooms.queues()) {
+            // Simulated time would race ahead of another thread.
+            queue.stopReturnedHosts(
+                    clock.isRealTime() ? threads : Runnable::run,
+                    text -> announce(queue.inventory().rooms(), text));
+        }
         handleStoredMessages();
     }
 

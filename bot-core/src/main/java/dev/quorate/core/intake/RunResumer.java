@@ -101,6 +101,12 @@ public record RunResumer(
                 return () -> queue.get().execute(permit, found.run());
             });
         }
+        if (found.state() == RunState.WAITING && found.begun() > 0) {
+            // Only the stop of a returned host has steps without votes of its own. It begins anew by itself.
+            var why = AFTER_RESTART_TEXT + "This stop was interrupted, so I check the host again.";
+            recorder.append(found.run(), new RunEvent.Closed(RunState.FAILED, why));
+            return Optional.empty();
+        }
         if (found.state() == RunState.WAITING) {
             reviewWaitingPlan(found);
             return Optional.empty();

@@ -112,6 +112,11 @@ public record Plan(
         return typedRemarks.wordsOfKind(Remark.Kind.DENIED).toList();
     }
 
+    public Plan askedBy(String person) {
+        var other = new Ask(ask.runbook(), ask.cluster(), ask.slots(), ask.reason(), person);
+        return new Plan(title, other, clusterId, versions, observedAt, fingerprint, start, focus, typedRemarks, steps);
+    }
+
     public Plan with(Remarks other) {
         return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, other, steps);
     }
@@ -188,6 +193,15 @@ public record Plan(
                 .filter(host -> makesItAnew() && !founders().contains(host))
                 .filter(host -> actions(PodAction.StartInPod.class)
                         .noneMatch(join -> join.host().equals(host)))
+                .toList();
+    }
+
+    /// Returns the hosts that the plan cannot reach, and on which the bot stops etcd if they come back.
+    public List<Address> stopsOnReturn() {
+        return typedRemarks
+                .ofKind(Remark.Kind.STOPS_ON_RETURN)
+                .flatMap(remark -> remark.host().stream())
+                .map(Address::new)
                 .toList();
     }
 

@@ -74,7 +74,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// The keys of the finished run can be reverted. Its result then has the command.
         REVERTIBLE(""),
         /// Like `AFTERWARDS`, but it cannot change the decision, so the card leaves it out.
-        REMINDER("Afterwards: ");
+        REMINDER("Afterwards: "),
+        /// The approval also covers a stop of etcd on `host`, if that comes back. It is repeated when the run is done.
+        STOPS_ON_RETURN("Afterwards: ");
 
         private final String label;
 

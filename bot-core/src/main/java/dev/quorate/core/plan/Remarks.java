@@ -3,6 +3,7 @@ package dev.quorate.core.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The remarks of a plan, in the order in which they are shown.
@@ -26,7 +27,8 @@ public record Remarks(List<Remark> all) {
 
     /// Returns what a person has to do or to know when the run is done.
     public Stream<Remark> forAfterwards() {
-        return all.stream().filter(one -> one.kind() == Remark.Kind.AFTERWARDS || one.kind() == Remark.Kind.REMINDER);
+        var kinds = Set.of(Remark.Kind.AFTERWARDS, Remark.Kind.REMINDER, Remark.Kind.STOPS_ON_RETURN);
+        return all.stream().filter(one -> kinds.contains(one.kind()));
     }
 
     public boolean has(Remark.Kind kind) {

@@ -3,6 +3,7 @@ package dev.quorate.core.recording;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
@@ -102,7 +103,7 @@ public final class LineageReader {
                         Stream.concat(builder.settled.stream(), returned.stream())
                                 .max(Instant::compareTo),
                         builder.deletions));
-        return lineage.withStops(findStops(runs)).with(stored.trail());
+        return lineage.withStops(findStops(runs)).with(stored.trail(findRetirements(runs)));
     }
 
     private static Map<Address, PlannedStop> findStops(List<PastRun> runs) {
@@ -112,6 +113,15 @@ public final class LineageReader {
             stops.putAll(run.stops().begun());
         }
         return stops;
+    }
+
+    private static Map<Address, DataTrail.Retirement> findRetirements(List<PastRun> runs) {
+        var retirements = new HashMap<Address, DataTrail.Retirement>();
+        for (var run : runs) {
+            retirements.keySet().removeAll(run.stops().started());
+            retirements.putAll(run.stops().retired());
+        }
+        return retirements;
     }
 
     private static final class LineageBuilder {

@@ -5,6 +5,7 @@ import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.observe.HistoryChecker;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /// What one check changes of a cluster's [LossState]. Pure. `docs/development/loss-states.md` has the diagram.
@@ -59,7 +60,7 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
         }
         var showsFolders = lost.isEmpty() && !read.seen().hosts().isEmpty();
         return new LossTransition(
-                Kind.STAYS_INTACT, Optional.empty(), showsFolders ? trail.withFoldersIn(read.seen()) : trail);
+                Kind.STAYS_INTACT, Optional.empty(), showsFolders ? trail.withHostsIn(read.seen()) : trail);
     }
 
     /// A recovery that has brought the lost history back has given up what clients wrote since the loss.
@@ -105,7 +106,7 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
     /// A cluster that has all of its data is the same cluster, also under another id.
     private LossTransition endIfNothingIsMissing(LossReading read) {
         var open = lost.orElse(null);
-        if (open == null || !open.isBackIn(read.seen(), trail.trail())) {
+        if (open == null || !open.isBackIn(read.seen(), trail.trail(Map.of()))) {
             return this;
         }
         var before = open.mark().sighting().cluster();

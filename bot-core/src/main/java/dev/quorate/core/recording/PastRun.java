@@ -4,8 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataTrail.Retirement;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +75,12 @@ record PastRun(
     private static final Logger LOG = LoggerFactory.getLogger(PastRun.class);
 
     /// `begun` are the hosts that it keeps stopped on request. On the `ended` ones, it has tried to start etcd or to
-    /// set its data aside.
-    record Stops(Map<Address, PlannedStop> begun, Set<Address> ended) {}
+    /// set its data aside, and on the `started` ones the former. `retired` are those that it takes out.
+    record Stops(
+            Map<Address, PlannedStop> begun,
+            Set<Address> ended,
+            Set<Address> started,
+            Map<Address, Retirement> retired) {}
 
     enum Kind {
         ORDINARY,
@@ -141,7 +148,36 @@ record PastRun(
                         || step.action().as(Action.SetAside.class).isPresent())
                 .flatMap(step -> step.effects().host().stream())
                 .collect(Collectors.toSet());
-        return new Stops(begun, ended);
+        var started = plan.steps().stream()
+                .limit(run.begun())
+                .filter(step -> step.effects().starts().isPresent())
+                .flatMap(step -> step.effects().host().stream())
+                .collect(Collectors.toSet());
+        return new Stops(begun, ended, started, findRetired(run, at));
+    }
+
+    /// A retirement holds from the step that takes the member out, however the run ends. A host that the plan works
+    /// on is retired only by a finished run, because until then it may be needed for a second try.
+    private static Map<Address, Retirement> findRetired(RunProgress run, Instant at) {
+        var plan = run.plan();
+        var leaving = new HashMap<Address, MemberId>();
+        plan.stopsOnReturn().forEach(host -> leaving.put(host, MemberId.NOBODY));
+        plan.start().seats().forEach(seat -> leaving.put(seat.address(), seat.id()));
+        if (run.state() != RunState.DONE) {
+            if (run.passedPointsOfNoReturn().stream().noneMatch(step -> step <= run.verified())) {
+                return Map.of();
+            }
+            plan.focus().forEach(host -> leaving.remove(host.address()));
+        }
+        Stream.of(run.verified(), plan.steps().size())
+                .flatMap(done -> plan.membersAfter(done).seats().stream())
+                .forEach(seat -> leaving.remove(seat.address()));
+        var retired = new HashMap<Address, Retirement>();
+        leaving.forEach((host, member) -> retired.put(
+                host,
+                new Retirement(
+                        run.run().value(), at, member, plan.stopsOnReturn().contains(host))));
+        return retired;
     }
 
     private static Outcome findOutcome(Plan plan, Kind kind) {

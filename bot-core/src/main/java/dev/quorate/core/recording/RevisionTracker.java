@@ -1,5 +1,6 @@
 package dev.quorate.core.recording;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
@@ -137,6 +138,9 @@ public final class RevisionTracker {
                 }
                 if (isStored || reading.newLoss().isEmpty()) {
                     noteProcesses(seen, result, isStored);
+                    if (isCompared && memory.lost().isEmpty() && noteRejoined(seen, memory.lineage())) {
+                        memory = recall(cluster.inventory());
+                    }
                     return addPast(seen, memory, isCompared);
                 }
             }
@@ -162,15 +166,34 @@ public final class RevisionTracker {
                 .read(memory.state(), memory.epoch().lastBreak().isPresent());
     }
 
-    /// Notes the members' folders if none are known yet, so that a loss before the first question can name them.
-    public synchronized void noteFirstFolders(ClusterState seen) {
+    /// Notes the members' folders and machines if none are known yet, because they may fail before the first question.
+    public synchronized void noteFirstHosts(ClusterState seen) {
         var known = marks.readTrail(seen.name());
-        var found = known.withFoldersIn(seen);
-        if (known.folders().isEmpty()
+        var found = known.withHostsIn(seen);
+        if ((known.folders().isEmpty()
+                        || (known.machines().isEmpty() && !found.machines().isEmpty()))
                 && !found.equals(known)
                 && marks.readBreak(seen.name()).isEmpty()) {
             var _ = marks.saveTrail(seen.name(), found);
         }
+    }
+
+    /// Ends the retirement of each host that a cluster with its own data lists again. Returns whether there is one.
+    private synchronized boolean noteRejoined(ClusterState seen, Lineage lineage) {
+        var rejoined = lineage.trail().retirements().entrySet().stream()
+                .filter(one -> seen.at().isAfter(one.getValue().at()) && !seen.isKnownNonMember(one.getKey()))
+                .toList();
+        for (var one : rejoined) {
+            var trail = marks.readTrail(seen.name())
+                    .withRejoined(one.getKey(), one.getValue().run());
+            var _ = marks.saveTrail(seen.name(), trail);
+        }
+        return !rejoined.isEmpty();
+    }
+
+    /// Ends the stop that a plan owes on this host, because the bot stops etcd only on a machine that it knows.
+    public synchronized void forgetMachine(ClusterName cluster, Address host) {
+        var _ = marks.saveTrail(cluster, marks.readTrail(cluster).withoutMachine(host));
     }
 
     /// Notes that the cluster has all keys and values of the lost history up to this revision. The next check ends the

@@ -125,11 +125,16 @@ public final class RunRecorder {
 
     /// Records what needs neither a vote nor a run, and shows no card for it.
     public synchronized void recordWithoutRun(Request request, Place place, String summary) {
+        var proposal = proposeWithoutCard(request, place);
+        var end = audit.append(proposal.run(), 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
+        onProposed.accept(RunProgress.of(List.of(proposal, end)));
+    }
+
+    /// Begins a record that has no card and takes no votes. The caller appends its events, and closes it.
+    public RunEntry proposeWithoutCard(Request request, Place place) {
         var run = new RunId(RUN_ID_TIME_FORMAT.format(request.posted()) + "-"
                 + request.plan().digest().brief());
-        var proposal = audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place, List.of()));
-        var end = audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
-        onProposed.accept(RunProgress.of(List.of(proposal, end)));
+        return audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place, List.of()));
     }
 
     /// Writes the event and its notices in one transaction.

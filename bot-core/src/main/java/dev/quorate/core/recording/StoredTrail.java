@@ -1,6 +1,7 @@
 package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataTrail;
@@ -17,24 +18,36 @@ import java.util.stream.Stream;
 
 /// A [DataTrail] as it is stored, with the ids that the cluster has taken without a plan. The text has one fact in each
 /// line, and a line that cannot be read is dropped.
-record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, List<NewId> newIds) {
+///
+/// - `rejoined`: for each host that has become a member again without a plan, the run that had retired it
+record StoredTrail(
+        Map<Address, String> folders,
+        Optional<DataTrail.Gap> gap,
+        List<NewId> newIds,
+        Map<Address, DataTrail.Machine> machines,
+        Map<Address, String> rejoined) {
     private static final int MAX_NEW_IDS = 50;
 
     /// The cluster had all data of `before` under the id `after`, as after a restore by hand. The bot had last seen
     /// that data at `lastSeen`.
     record NewId(Instant at, ClusterId before, ClusterId after, Instant lastSeen) {}
 
-    DataTrail trail() {
+    DataTrail trail(Map<Address, DataTrail.Retirement> recorded) {
         var last = newIds.reversed().stream().findFirst();
         var predecessors = new HashMap<ClusterId, ClusterId>();
         newIds.forEach(one -> predecessors.put(one.after(), one.before()));
-        return new DataTrail(folders, gap, last.map(one -> new DataTrail.Gap(one.lastSeen(), one.at())), predecessors);
+        var newId = last.map(one -> new DataTrail.Gap(one.lastSeen(), one.at()));
+        var retirements = new HashMap<>(recorded);
+        retirements.entrySet().removeIf(one -> one.getValue().run().equals(rejoined.get(one.getKey())));
+        return new DataTrail(folders, gap, newId, predecessors, machines, retirements);
     }
 
     static StoredTrail parse(String text) {
         var folders = new HashMap<Address, String>();
         var gap = Optional.<DataTrail.Gap>empty();
         var newIds = new ArrayList<NewId>();
+        var machines = new HashMap<Address, DataTrail.Machine>();
+        var rejoined = new HashMap<Address, String>();
         for (var line : text.lines().toList()) {
             var words = line.split(" ", -1);
             try {
@@ -48,13 +61,15 @@ record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, Li
                                 parseId(words[2]),
                                 parseId(words[3]),
                                 Instant.parse(words[4])));
+                    case "machine" -> machines.put(new Address(words[1]), new DataTrail.Machine(words[2], words[3]));
+                    case "rejoined" -> rejoined.put(new Address(words[1]), words[2]);
                     default -> {}
                 }
             } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException _) {
                 // The other lines still hold.
             }
         }
-        return new StoredTrail(folders, gap, List.copyOf(newIds));
+        return new StoredTrail(folders, gap, List.copyOf(newIds), machines, rejoined);
     }
 
     private static ClusterId parseId(String hex) {
@@ -68,23 +83,41 @@ record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, Li
         gap.ifPresent(time -> lines.add("gap " + time.from() + " " + time.until()));
         newIds.forEach(one -> lines.add(
                 "id " + one.at() + " " + one.before().hex() + " " + one.after().hex() + " " + one.lastSeen()));
+        new TreeMap<>(machines)
+                .forEach((host, one) ->
+                        lines.add("machine " + host.value() + " " + one.id() + " " + one.installation()));
+        new TreeMap<>(rejoined).forEach((host, run) -> lines.add("rejoined " + host.value() + " " + run));
         return String.join("\n", lines);
     }
 
     StoredTrail with(NewId next) {
         var kept = newIds.stream().skip(Math.max(0, newIds.size() + 1 - MAX_NEW_IDS));
         return new StoredTrail(
-                folders, gap, Stream.concat(kept, Stream.of(next)).toList());
+                folders, gap, Stream.concat(kept, Stream.of(next)).toList(), machines, rejoined);
     }
 
     StoredTrail with(DataTrail.Gap next) {
-        return new StoredTrail(folders, Optional.of(next), newIds);
+        return new StoredTrail(folders, Optional.of(next), newIds, machines, rejoined);
     }
 
-    /// Notes the folder of each member that serves, and forgets the hosts that are no longer observed.
-    StoredTrail withFoldersIn(ClusterState seen) {
+    StoredTrail withRejoined(Address host, String run) {
+        var known = new HashMap<>(rejoined);
+        known.put(host, run);
+        return new StoredTrail(folders, gap, newIds, machines, known);
+    }
+
+    StoredTrail withoutMachine(Address host) {
+        var known = new HashMap<>(machines);
+        known.remove(host);
+        return new StoredTrail(folders, gap, newIds, known, rejoined);
+    }
+
+    /// Notes the folder and the machine of each member that serves, and forgets the hosts that are no longer observed.
+    StoredTrail withHostsIn(ClusterState seen) {
         var known = new HashMap<>(folders);
         known.keySet().retainAll(seen.addresses());
+        var running = new HashMap<>(machines);
+        running.keySet().retainAll(seen.addresses());
         for (var host : seen.addresses()) {
             seen.data(host)
                     .filter(data -> data.wal().isPresent() && seen.isServingAt(host))
@@ -93,7 +126,10 @@ record StoredTrail(Map<Address, String> folders, Optional<DataTrail.Gap> gap, Li
                     .filter(_ -> seen.isServingAt(host))
                     .flatMap(PodFacts::findDataPlace)
                     .ifPresent(place -> known.put(host, place));
+            if (seen.isServingAt(host) && seen.health() instanceof ClusterHealth.Clear) {
+                seen.host(host).flatMap(DataTrail.Machine::of).ifPresent(machine -> running.put(host, machine));
+            }
         }
-        return new StoredTrail(known, gap, newIds);
+        return new StoredTrail(known, gap, newIds, running, rejoined);
     }
 }

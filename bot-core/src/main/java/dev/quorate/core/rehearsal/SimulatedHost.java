@@ -56,7 +56,7 @@ class SimulatedHost {
     final SimulatedInstallation installation;
     final Address address;
     final String name;
-    final String machineId;
+    String machineId;
     String clientScheme = "http";
     String peerScheme = "http";
     int bootCount = 1;

@@ -23,6 +23,8 @@ import dev.quorate.core.watch.polling.ExpectedDisruption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,7 @@ public final class RunQueue {
     private final ClusterReader cluster;
     private final RunContext context;
     private final Clock clock;
+    private final ReturnedHostStopper returnedHosts;
     private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
     private Duration lastStartAt;
@@ -60,6 +63,7 @@ public final class RunQueue {
         this.context = context;
         this.clock = context.clock();
         this.lastStartAt = clock.elapsed();
+        returnedHosts = new ReturnedHostStopper(ports, cluster, context);
     }
 
     public ClusterName name() {
@@ -209,8 +213,14 @@ public final class RunQueue {
                 runner.execute();
             } finally {
                 cluster.names().unpinNames();
+                returnedHosts.checkSoon();
             }
         }));
+    }
+
+    /// Stops etcd on the retired hosts that have come back, if a check is due. `announce` gets the reports.
+    public void stopReturnedHosts(Executor threads, Consumer<String> announce) {
+        returnedHosts.checkIfDue(threads, announce);
     }
 
     /// Returns the run that is recorded as running but that no thread executes, because a write to its audit record

@@ -1,6 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
@@ -13,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// All that a run may do although no step and no undo says so. Each follows from an approved action, and works only
-/// on that action's host, unit, directory or member. docs/operating/security.md lists them.
+/// All that a run may do although no step and no undo says so. Each follows from an approved action or from the card,
+/// and works only on the host, unit, directory or member named there. docs/operating/security.md lists them.
 enum Safeguard {
     /// Lifts the mask of a unit that the plan starts, so that its settings can be checked before the start.
     UNMASK_BEFORE_START,
@@ -27,6 +28,9 @@ enum Safeguard {
     SET_ASIDE_AFTER_REBOOT,
     /// Gives the lead to the member that the plan names, before a leader is defragmented.
     MOVE_LEADER_BEFORE_DEFRAGMENTATION,
+    /// Stops and locks etcd on a host that the plan could not reach, if its card says so. See [ReturnedHostStopper].
+    STOP_RETURNED_HOST,
+
     /// Grants leases that hold no key, where a check of the plan asks whether writes work. It is no [Action].
     WRITE_TEST;
 
@@ -73,8 +77,22 @@ enum Safeguard {
                         planned,
                         Action.Defragment.class,
                         one -> action.equals(new Action.MoveLeader(one.member(), one.heir())));
+            case STOP_RETURNED_HOST -> plan.stopsOnReturn().stream().anyMatch(host -> isPartOfStop(action, host));
             case WRITE_TEST -> false;
         };
+    }
+
+    /// kubelet is started again for the node's other pods. Its lock keeps etcd's manifest away from it.
+    private static boolean isPartOfStop(Action action, Address host) {
+        var kinds = Stream.of(
+                Action.Fence.class,
+                Action.LockStart.class,
+                Action.MoveManifest.class,
+                Action.UnmaskAndReload.class,
+                Action.StartDependents.class);
+        return action.effects().host().equals(Optional.of(host))
+                && (kinds.anyMatch(kind -> action.as(kind).isPresent())
+                        || matches(action, Action.UnmaskAndStart.class, start -> Container.isKubelet(start.unit())));
     }
 
     private static <T extends Action> boolean matches(Action action, Class<T> kind, Predicate<T> condition) {

@@ -24,7 +24,7 @@ final class LineageReaderTest {
     private static final ClusterId RESTORED = new ClusterId(0xb);
     private static final ClusterId BY_HAND = new ClusterId(0xc);
     private static final List<Address> HOSTS = List.of(Scene.address(1));
-    private static final PastRun.Stops NO_STOPS = new PastRun.Stops(Map.of(), Set.of());
+    private static final PastRun.Stops NO_STOPS = new PastRun.Stops(Map.of(), Set.of(), Set.of(), Map.of());
 
     private static PastRun done(Kind kind, ClusterId id) {
         return new PastRun(

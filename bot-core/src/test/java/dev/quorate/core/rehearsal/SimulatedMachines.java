@@ -130,6 +130,11 @@ public final class SimulatedMachines {
         host.dataDirEntries.clear();
     }
 
+    /// Gives the host another machine id, as a new machine at its address has.
+    public void changeMachineId(int number) {
+        world.host(number).machineId = "f".repeat(32);
+    }
+
     /// The host loses its data, and founds a cluster of one to which clients write so many keys.
     public void foundAlone(int number, int keys) {
         cluster.kill(number);

@@ -159,7 +159,8 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private StartLock.Reason lockReason() {
-        var isMember = StrayHosts.in(seen)
+        var isMember = !seen.isRetiredByPlan(host)
+                && StrayHosts.in(seen)
                         .filter(stray -> stray.hosts().contains(host))
                         .isEmpty()
                 && members().seats().stream().anyMatch(seat -> seat.address().equals(host));
@@ -237,9 +238,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
 
     /// Returns the health of the cluster without this host, if the member list differs only here.
     private Optional<ClusterHealth.Clear> healthBesideOddList() {
-        var rest = seen.with(seen.endpoints().stream()
-                .filter(view -> !seen.nameOf(view).equals(host))
-                .toList());
+        var rest = seen.withoutEndpointsOn(List.of(host));
         var isOdd = ListDifference.in(seen).flatMap(ListDifference::findOddHost).equals(Optional.of(host));
         return isOdd
                         && rest.health() instanceof ClusterHealth.Clear health

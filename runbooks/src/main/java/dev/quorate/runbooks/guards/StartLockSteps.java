@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
@@ -35,7 +36,7 @@ final class StartLockSteps {
         var locking = plan.with(steps);
         var remarks = new ArrayList<Remark>();
         locking.actions(Action.LockStart.class).forEach(lock -> remarks.add(describeLock(lock.lock())));
-        findHostsLeftUnlocked(seen, locking).forEach(host -> remarks.add(warnOfUnlocked(host)));
+        findHostsLeftUnlocked(seen, locking).forEach(host -> remarks.add(describeReturn(host, seen)));
         describeLifts(seen, plan).forEach(remarks::add);
         return locking.withMoreRemarks(remarks);
     }
@@ -59,7 +60,9 @@ final class StartLockSteps {
     /// Returns the configured hosts that lose their member, and that the plan cannot work on.
     private static List<Address> findHostsLeftUnlocked(ClusterState seen, Plan plan) {
         var staying = hostsOf(plan.membersAfter(plan.steps().size())).toList();
-        return hostsOf(plan.start())
+        // A restore starts from the members that it founds, so only the endpoints tell who is left out.
+        var left = plan.makesItAnew() ? seen.endpoints().stream().map(seen::nameOf) : hostsOf(plan.start());
+        return left.distinct()
                 .filter(host -> !staying.contains(host))
                 .filter(host -> seen.host(host).orElse(null) instanceof HostView.Unreached unreached
                         && unreached.obstacle() != HostView.Obstacle.NOT_CONFIGURED)
@@ -70,10 +73,20 @@ final class StartLockSteps {
         return members.seats().stream().map(Arithmetic.Seat::address).distinct();
     }
 
-    private static Remark warnOfUnlocked(Address host) {
+    /// Without a machine id from before, the bot could not tell this host from a new one at its address.
+    private static Remark describeReturn(Address host, ClusterState seen) {
+        if (seen.lineage().trail().machines().containsKey(host)) {
+            return Remark.aboutHost(
+                    host.value(),
+                    Remark.Kind.STOPS_ON_RETURN,
+                    "If " + host + " comes back within " + DataTrail.Retirement.STOP_TIME.toDays()
+                            + " days, I stop etcd there and lock its start, without asking again. That deletes"
+                            + " nothing. I leave it alone if it is another machine, or has joined again.");
+        }
         return Remark.of(
                 Remark.Kind.AFTERWARDS,
-                "I cannot lock the start of etcd on " + host + ". If that host comes back, ask " + BotCommand.stop(host)
+                "I cannot lock the start of etcd on " + host
+                        + ", and I have never seen that machine. If it comes back, ask " + BotCommand.stop(host)
                         + " while it is still in my configuration. Otherwise its etcd could serve old or empty data.");
     }
 

@@ -189,7 +189,7 @@ final class StopMemberTest {
         bot.cluster.powerOff(1);
 
         assertThat(carryOut("replace member 10.0.1.1 with 10.0.1.4"))
-                .contains("I cannot lock the start of etcd on 10.0.1.1", "`stop member 10.0.1.1`");
+                .contains("I have never seen that machine", "`stop member 10.0.1.1`");
 
         bot.cluster.powerOn(1);
         bot.cluster.kill(1);

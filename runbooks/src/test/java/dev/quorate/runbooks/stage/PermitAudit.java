@@ -65,9 +65,23 @@ public final class PermitAudit {
         }
 
         boolean isPermitted() {
-            return progress.state() == RunState.RUNNING
-                    && ApprovalDecision.of(progress.request(), progress.votes(), Instant.EPOCH)
-                            instanceof ApprovalDecision.Permitted;
+            return progress.state() == RunState.RUNNING && hasVotes();
+        }
+
+        /// Whether this is the stop of a returned host that the card of the other run has announced.
+        boolean isStopOwedBy(RecordedRun other) {
+            return progress.state() == RunState.WAITING
+                    && progress.plan().onlyStops()
+                    && other.hasVotes()
+                    && other.progress().hasChangedAnything()
+                    && progress.plan().focus().stream()
+                            .allMatch(host ->
+                                    other.progress().plan().stopsOnReturn().contains(host.address()));
+        }
+
+        private boolean hasVotes() {
+            return ApprovalDecision.of(progress.request(), progress.votes(), Instant.EPOCH)
+                    instanceof ApprovalDecision.Permitted;
         }
 
         List<Action> intendedActions() {
@@ -115,7 +129,8 @@ public final class PermitAudit {
 
     private void check(ClusterName cluster, Object action, Predicate<RecordedRun> isAnnounced) {
         var permitted = runs.values().stream()
-                .filter(run -> run.progress().plan().ask().cluster().equals(cluster) && run.isPermitted())
+                .filter(run -> run.progress().plan().ask().cluster().equals(cluster))
+                .filter(run -> run.isPermitted() || runs.values().stream().anyMatch(run::isStopOwedBy))
                 .toList();
         if (permitted.stream().noneMatch(isAnnounced)) {
             var violation =

@@ -143,6 +143,14 @@ public final class SplitClusterDetector implements Detector {
     private static Finding splitFinding(SplitBrain split, ClusterState seen) {
         var finding = SPLIT.inCluster("The hosts form " + split.sides().size() + " different clusters.")
                 .shownBy(describeSides(split, seen));
+        var retired = seen.answered().stream()
+                .filter(view -> seen.isRetiredByPlan(seen.nameOf(view)))
+                .toList();
+        if (!retired.isEmpty()) {
+            return finding.meaning("A plan has taken " + listHosts(retired)
+                            + " out of the cluster. What clients write there does not reach the members.")
+                    .curedBy(adviseStop(retired, seen));
+        }
         var serving = split.sides().stream().filter(SplitBrain.Side::isServing).toList();
         var idle = split.sides().stream()
                 .filter(side -> !side.isServing())

@@ -55,7 +55,8 @@ record CandidateLister(ClusterState seen) {
     private Candidate toMember(Address host, boolean isAbsent, boolean isOfSecondCluster) {
         var copy = Copy.on(host, seen);
         var condition = isAbsent ? Condition.UNREACHABLE : findCondition(host, copy);
-        var history = isOfSecondCluster ? History.SECOND_CLUSTER : findHistory(host, copy);
+        var runsThoughRetired = seen.isRetiredByPlan(host) && !seen.isRetired(host);
+        var history = isOfSecondCluster || runsThoughRetired ? History.SECOND_CLUSTER : findHistory(host, copy);
         return new Candidate(new Location.OnMember(host, findClusterId(host, copy)), copy, history, condition);
     }
 

@@ -1,0 +1,89 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataTrail.Machine;
+import dev.quorate.core.cluster.DataTrail.Retirement;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import java.util.Optional;
+
+/// Decides whether the etcd on a retired host is still the one that people have agreed to stop. `seen` must have the
+/// cluster's lineage.
+record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
+    enum Identity {
+        OLD_INSTALLATION,
+        OTHER_MACHINE,
+        OTHER_INSTALLATION,
+        MEMBER_AGAIN,
+        UNKNOWN
+    }
+
+    Identity judge() {
+        var before = seen.lineage().trail().machines().get(host);
+        var view = seen.host(host).orElse(null);
+        if (before == null || !(view instanceof HostView.Reached(_, _, var facts))) {
+            return Identity.UNKNOWN;
+        }
+        var rest = withoutRetiredHosts();
+        var hasQuorum = rest.health() instanceof ClusterHealth.Clear;
+        if (hasQuorum && !rest.isKnownNonMember(host)) {
+            return Identity.MEMBER_AGAIN;
+        }
+        if (!before.id().equals(facts.machineId())) {
+            return Identity.OTHER_MACHINE;
+        }
+        var now = Machine.of(view);
+        if (now.isEmpty() || !seen.isRetiredByPlan(host)) {
+            return Identity.UNKNOWN;
+        }
+        if (!now.get().equals(before) || !hasOnlyKnownPeers() || !hasOwnData(view)) {
+            return Identity.OTHER_INSTALLATION;
+        }
+        return hasQuorum || servesNewDataApartFrom(rest) ? Identity.OLD_INSTALLATION : Identity.UNKNOWN;
+    }
+
+    /// While the cluster is down, the host may be joining it, or its old data may be all that serves. Only a cluster
+    /// that it has founded is certainly neither.
+    private boolean servesNewDataApartFrom(ClusterState rest) {
+        return seen.isServingAt(host)
+                && hasNewData(host, retirement, seen)
+                && rest.answered().stream()
+                        .flatMap(answer -> answer.listedMembers().stream())
+                        .noneMatch(member -> member.isAt(host));
+    }
+
+    /// The cluster as it is without this host, and without the others that have come back with it.
+    ClusterState withoutRetiredHosts() {
+        return seen.withoutEndpointsOn(seen.addresses().stream()
+                .filter(other -> other.equals(host) || seen.isRetiredByPlan(other))
+                .toList());
+    }
+
+    boolean isLocked() {
+        return seen.unit(host).stream().anyMatch(unit -> unit.isStartLocked() && unit.stopped() && !unit.masked());
+    }
+
+    /// Whether etcd has founded a cluster on this host since its retirement.
+    static boolean hasNewData(Address host, Retirement retirement, ClusterState seen) {
+        var isUnknownCluster =
+                seen.wal(host).stream().anyMatch(log -> !seen.lineage().knows(log.cluster()));
+        return isUnknownCluster || Lineage.isFoundedAfter(retirement.at(), host, seen);
+    }
+
+    /// An etcd that works with hosts outside the configuration has become part of another cluster.
+    private boolean hasOnlyKnownPeers() {
+        return seen.findAnswerAt(host).stream()
+                .filter(answer -> answer.isServing() && hasNewData(host, retirement, seen))
+                .flatMap(answer -> answer.listedMembers().stream())
+                .allMatch(member -> seen.addresses().stream().anyMatch(member::isAt));
+    }
+
+    /// The old installation has no data, the cluster's, or what its own settings found. Other data was put there.
+    private boolean hasOwnData(HostView view) {
+        return Lineage.logOn(view).stream()
+                .allMatch(id ->
+                        seen.lineage().knows(id) || Lineage.foundedBy(view).equals(Optional.of(id)));
+    }
+}
