@@ -102,8 +102,8 @@ public record RunResumer(
             });
         }
         if (found.state() == RunState.WAITING && found.begun() > 0) {
-            // Only the stop of a returned host has steps without votes of its own. It begins anew by itself.
-            var why = AFTER_RESTART_TEXT + "This stop was interrupted, so I check the host again.";
+            // Only the stop of a returned host has steps without votes of its own. It stays owed.
+            var why = AFTER_RESTART_TEXT + "This stop was interrupted. Say `diagnose` to see what it has left.";
             recorder.append(found.run(), new RunEvent.Closed(RunState.FAILED, why));
             return Optional.empty();
         }

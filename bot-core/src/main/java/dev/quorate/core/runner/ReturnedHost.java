@@ -62,7 +62,7 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
     }
 
     boolean isLocked() {
-        return seen.unit(host).stream().anyMatch(unit -> unit.isStartLocked() && unit.stopped() && !unit.masked());
+        return seen.unit(host).stream().anyMatch(unit -> unit.isStartLocked() && unit.stopped());
     }
 
     /// Whether etcd has founded a cluster on this host since its retirement.

@@ -152,13 +152,13 @@ final class ReturnedHostStopper {
             }
             case OLD_INSTALLATION -> {
                 var obstacle = stop(returned, run);
-                if (obstacle.isEmpty()) {
-                    var stopped = observe(new Purpose.HostData(observe(Purpose.DECISION), host));
-                    announce.accept(text.stopped(retirement, stopped));
+                var after = observe(new Purpose.HostData(observe(Purpose.DECISION), host));
+                if (obstacle.isEmpty() && new ReturnedHost(host, retirement, after).isLocked()) {
+                    announce.accept(text.stopped(retirement, after));
                     settle(host);
                     return;
                 }
-                if (reportedObstacles.add(host)) {
+                if (obstacle.isPresent() && reportedObstacles.add(host)) {
                     announce.accept(text.notStopped(obstacle.get()));
                 }
                 retryLater();
@@ -176,7 +176,7 @@ final class ReturnedHostStopper {
         return context.revisionTracker().addClusterHistory(observer.observe(cluster, purpose), cluster.inventory());
     }
 
-    /// Returns why etcd is not stopped and locked, if it is not.
+    /// Returns what has kept it from stopping and locking etcd, if anything has.
     private Optional<String> stop(ReturnedHost returned, RunProgress run) throws InterruptedException {
         if (returned.isLocked()) {
             return Optional.empty();
@@ -192,15 +192,18 @@ final class ReturnedHostStopper {
                 .apply(cluster.inventory())
                 .plan(BotCommand.stop(returned.host()), returned.withoutRetiredHosts())
                 .orElse(null);
-        if (!(planned instanceof Plan plan)
-                || !plan.onlyStops()
-                || !plan.steps().stream().allMatch(step -> Safeguard.covers(permit.plan(), step.action()))) {
+        if (!(planned instanceof Plan plan) || !isCovered(plan, permit)) {
             return Optional.of(
                     planned instanceof Refusal refusal ? refusal.why() : "It takes steps that the card did not name.");
         }
         return isFree(returned.host())
                 ? execute(plan, permit, run, returned)
                 : Optional.of("Another plan has begun to run.");
+    }
+
+    private static boolean isCovered(Plan plan, Permit permit) {
+        return plan.onlyStops()
+                && plan.steps().stream().allMatch(step -> Safeguard.covers(permit.plan(), step.action()));
     }
 
     /// Records each step before it acts, as a run does. The record names the plan that has the votes.
@@ -223,7 +226,7 @@ final class ReturnedHostStopper {
             }
         }
         var summary = "This stop was approved with plan " + run.digest().brief() + ". "
-                + obstacle.orElse("etcd is stopped, and its start is locked.");
+                + obstacle.orElse("All its steps are done.");
         var _ = append(last, new RunEvent.Closed(obstacle.isEmpty() ? RunState.DONE : RunState.FAILED, summary));
         return obstacle;
     }

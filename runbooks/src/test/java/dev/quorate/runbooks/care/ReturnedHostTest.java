@@ -71,6 +71,56 @@ final class ReturnedHostTest {
     }
 
     @Test
+    void a_stop_that_the_end_of_the_bot_interrupts_stays_owed() throws InterruptedException {
+        replaceFirstHost();
+        returnEmpty();
+        bot.interceptor.before("LockStart", () -> {
+            throw new IllegalStateException("the bot dies here");
+        });
+        assertThat(tick()).isEmpty();
+        bot.dieAndReturn();
+
+        assertThat(bot.newestRun().state()).isEqualTo(RunState.FAILED);
+        assertThat(tickWithoutActions()).isEmpty();
+        assertThat(unitOn(1).running()).isFalse();
+        bot.cluster.reboot(1);
+        assertThat(tick()).contains("stopped and locked");
+    }
+
+    @Test
+    void a_host_that_refuses_the_stop_is_reported_and_tried_again() throws InterruptedException {
+        replaceFirstHost();
+        returnEmpty();
+        bot.interceptor.refusesOnce.add("10.0.1.1");
+
+        assertThat(tick()).contains("I could not stop", "`stop member 10.0.1.1`");
+        assertThat(tick()).contains("stopped and locked");
+    }
+
+    @Test
+    void nothing_is_stopped_once_the_approver_has_left_the_configuration() throws InterruptedException {
+        replaceFirstHost();
+        bot.configuration.people(TestBot.roster(List.of("unix"), "alice", "carol"));
+        bot.dieAndReturn();
+        returnEmpty();
+
+        assertThat(tickWithoutActions()).contains("I could not stop", "bob");
+        assertThat(tickWithoutActions()).isEmpty();
+    }
+
+    @Test
+    void a_host_that_was_listed_again_by_hand_is_no_longer_retired() throws InterruptedException {
+        replaceFirstHost();
+        bot.cluster.addExternally(Url.parse("http://10.0.1.1:2380").orElseThrow());
+        bot.clock.advance(Duration.ofSeconds(10));
+        assertThat(bot.answer("alice", "health")).contains("10.0.1.1");
+        List.of(2, 3, 4).forEach(bot.cluster::powerOff);
+        returnEmpty();
+
+        assertThat(tickWithoutActions()).isEmpty();
+    }
+
+    @Test
     void a_returned_host_is_never_the_advised_source_however_many_writes_it_has() throws InterruptedException {
         replaceFirstHost();
         returnEmpty();
