@@ -48,6 +48,8 @@ story_advice_scaled_up_alive() {
   allow_repairs
   make_ordered
   set_partition 1
+  # With a probe, the second new pod would wait for the first, which has no quorum.
+  kubectl patch statefulset etcd --patch='spec: {template: {spec: {containers: [{name: etcd, readinessProbe: null}]}}}' >/dev/null
   scale_lone_member_up
   await has_ready_line etcd-2
   await finds_among pods-not-members
