@@ -126,7 +126,8 @@ expect_failsafe() { # NODE
 
 # A small restore may be over before Patroni notices, so the run is stopped for a while.
 restore_while_serving() {
-  local watcher
+  local watcher logged
+  logged=$(wc -l <"$work/patroni7.log")
   request_plan "restore cluster from $snapshot"
   expect_forecast "$card" '.?paused.? and .?plain.?'
   expect "$card" 'run .?patronictl pause --wait.? first'
@@ -146,9 +147,14 @@ restore_while_serving() {
   expect_done
   expect "$answer" 'patronictl list'
   await is_plain_writable
-  await is_writable 7
-  await is_read_only 8
+  expect_no_return_of_node_7
   await has_pause_ended
+}
+
+# Node 8 keeps the role if it has stayed writable. After a demotion, either node may win the election.
+expect_no_return_of_node_7() {
+  await eval 'is_writable 7 || is_writable 8'
+  ! grep -q 'because I had the session lock' <(tail -n "+$logged" "$work/patroni7.log") || wrong "node7 has got its old leader key back."
 }
 
 # patronictl can fail in the first seconds of a restored cluster, which still reports the version 3.0.

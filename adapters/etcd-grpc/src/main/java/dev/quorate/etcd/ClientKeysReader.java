@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import static dev.quorate.core.cluster.Clients.PatroniScope.DEFAULT_NAMESPACE;
+
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Clients;
 import io.etcd.jetcd.api.KVGrpc;
@@ -24,7 +26,6 @@ record ClientKeysReader(KVGrpc.KVBlockingStub keys) {
     /// start.
     private static final List<String> KUBERNETES_KEYS = List.of("compact_rev_key", "/registry/namespaces/default");
 
-    private static final String DEFAULT_NAMESPACE = "/service";
     private static final String CONFIG = "/config";
 
     boolean hasKubernetes() {
@@ -46,10 +47,13 @@ record ClientKeysReader(KVGrpc.KVBlockingStub keys) {
                 .toList();
         var scopes = folders.stream()
                 .limit(MAX_SCOPES)
-                .map(folder ->
-                        PatroniConfig.parse(nameOf(folder), readConfig(folder), names.contains(folder + "/failsafe")))
+                .map(folder -> PatroniConfig.parse(
+                        nameOf(folder),
+                        readValue(folder + CONFIG),
+                        names.contains(folder + "/failsafe"),
+                        readValue(folder + "/leader")))
                 .toList();
-        return new Clients(kubernetes, scopes, !scopes.isEmpty() && (isCutOff || folders.size() > MAX_SCOPES));
+        return new Clients(kubernetes, scopes, !scopes.isEmpty() && (isCutOff || folders.size() > MAX_SCOPES), false);
     }
 
     /// Many programs have a key `config`, and Patroni's may be an empty object. So the keys beside it decide.
@@ -74,10 +78,10 @@ record ClientKeysReader(KVGrpc.KVBlockingStub keys) {
     }
 
     /// Empty if the value is gone or too large.
-    private String readConfig(String folder) {
+    private String readValue(String key) {
         try {
             var found = keys.withMaxInboundMessageSize(MAX_CONFIG_BYTES)
-                    .range(requestFor(folder + CONFIG).build());
+                    .range(requestFor(key).build());
             return found.getKvsCount() == 0 ? "" : found.getKvs(0).getValue().toStringUtf8();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {

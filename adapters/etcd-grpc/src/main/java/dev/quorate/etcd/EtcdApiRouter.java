@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
@@ -198,6 +199,16 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return grpc.openChangeWatch(endpoint);
+    }
+
+    @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        return grpc.prepareRestore(snapshot, clients);
+    }
+
+    @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return grpc.readLoginRequired(endpoint, NetworkDeadline.of(deadline));
     }
 
     @Override

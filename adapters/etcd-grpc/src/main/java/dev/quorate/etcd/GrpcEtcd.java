@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
@@ -22,6 +23,7 @@ import dev.quorate.etcd.connection.GrpcDialer;
 import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
+import dev.quorate.etcd.snapshot.RestoreCopyWriter;
 import dev.quorate.etcd.snapshot.SnapshotChecksum;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.etcd.snapshot.SnapshotLoginVerifier;
@@ -45,7 +47,9 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final KvHashReader hashReader;
     private final RootRoleProbe rootCheck;
     private final EndpointVitalsReader vitalsReader;
+    private final LoginProbe loginProbe;
     private final MutatingCalls calls;
+    private final RestoreCopyWriter restoreCopies;
     private final SnapshotDirectory snapshotDirectory;
     private final AuthTokens authTokens;
     private final SnapshotLoginVerifier snapshotLogins;
@@ -74,6 +78,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
                 clock,
                 new AtomicReference<>(Optional.empty()),
                 idleSockets);
+        loginProbe = new LoginProbe(dialer, authTokens, vitalsReader);
+        restoreCopies = new RestoreCopyWriter(access, snapshotDirectory);
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
@@ -162,6 +168,17 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return GrpcChangeWatch.open(endpoint, dialer, authTokens);
+    }
+
+    @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        return restoreCopies.prepare(snapshot, clients);
+    }
+
+    @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return executor.runWithin(deadline, () -> loginProbe.isRequired(endpoint, deadline))
+                .flatMap(read -> read);
     }
 
     @Override

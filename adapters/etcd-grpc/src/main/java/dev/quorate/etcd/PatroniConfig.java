@@ -15,11 +15,11 @@ record PatroniConfig(JsonNode settings) {
     private static final Set<String> TRUE_WORDS = Set.of("on", "true", "yes", "1");
 
     /// `failsafe_mode` works only once the leader has written the key `failsafe`, which Patroni 2 never does.
-    static PatroniScope parse(String name, String json, boolean hasFailsafeKey) {
-        var unreadable = new PatroniScope(name, PatroniMode.UNREADABLE, 0, 0);
+    static PatroniScope parse(String name, String json, boolean hasFailsafeKey, String leader) {
+        var unreadable = new PatroniScope(name, PatroniMode.UNREADABLE, 0, 0, leader);
         try {
             var settings = JSON.readTree(json);
-            return settings.isObject() ? new PatroniConfig(settings).toScope(name, hasFailsafeKey) : unreadable;
+            return settings.isObject() ? new PatroniConfig(settings).toScope(name, hasFailsafeKey, leader) : unreadable;
         } catch (JsonProcessingException | NumberFormatException | ArithmeticException _) {
             return unreadable;
         }
@@ -27,7 +27,7 @@ record PatroniConfig(JsonNode settings) {
 
     /// A primary sleeps for `loop_wait`, and then has `retry_timeout` each to read the cluster and to renew its lock.
     /// Only newer releases shorten these times to fit into `ttl`, so the range covers both.
-    private PatroniScope toScope(String name, boolean hasFailsafeKey) {
+    private PatroniScope toScope(String name, boolean hasFailsafeKey, String leader) {
         var ttl = Math.max(20, readSeconds("ttl", 30));
         var loopWait = Math.max(1, readSeconds("loop_wait", 10));
         var retryTimeout = Math.max(3, readSeconds("retry_timeout", 10));
@@ -36,7 +36,8 @@ record PatroniConfig(JsonNode settings) {
                 name,
                 isOn("pause") ? PatroniMode.PAUSED : unpaused,
                 Math.min(retryTimeout, (ttl - 1) / 2),
-                Math.toIntExact(loopWait + 2L * retryTimeout));
+                Math.toIntExact(loopWait + 2L * retryTimeout),
+                leader);
     }
 
     private int readSeconds(String key, int byDefault) {

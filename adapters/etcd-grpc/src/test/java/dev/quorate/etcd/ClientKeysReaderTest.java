@@ -47,7 +47,8 @@ final class ClientKeysReaderTest {
     }
 
     private void putScope(String folder, String config) {
-        put(Stream.of("/config", "/initialize", "/leader", "/failsafe").map(folder::concat), config);
+        put(Stream.of("/config", "/initialize", "/failsafe").map(folder::concat), config);
+        put(Stream.of(folder + "/leader"), "node1");
     }
 
     private Clients read() {
@@ -65,10 +66,10 @@ final class ClientKeysReaderTest {
         cluster.killMember(1);
 
         var scopes = List.of(
-                new PatroniScope("/db/shop", PatroniMode.FAILSAFE, 10, 30),
-                new PatroniScope("??all?", PatroniMode.DEMOTES, 10, 30),
-                new PatroniScope("huge", PatroniMode.UNREADABLE, 0, 0));
-        assertThat(read()).isEqualTo(new Clients(false, scopes, false));
+                new PatroniScope("/db/shop", PatroniMode.FAILSAFE, 10, 30, "node1"),
+                new PatroniScope("??all?", PatroniMode.DEMOTES, 10, 30, "node1"),
+                new PatroniScope("huge", PatroniMode.UNREADABLE, 0, 0, "node1"));
+        assertThat(read()).isEqualTo(new Clients(false, scopes, false, false));
     }
 
     @Test
@@ -76,11 +77,11 @@ final class ClientKeysReaderTest {
         put(IntStream.range(0, ClientKeysReader.MAX_LISTED_KEYS).mapToObj(number -> "/app/" + number), "");
         putScope("/db/beyond", "{}");
         putScope("/service/main", "{}");
-        var main = List.of(new PatroniScope("main", PatroniMode.DEMOTES, 10, 30));
-        assertThat(read()).isEqualTo(new Clients(false, main, true));
+        var main = List.of(new PatroniScope("main", PatroniMode.DEMOTES, 10, 30, "node1"));
+        assertThat(read()).isEqualTo(new Clients(false, main, true, false));
 
         put(Stream.of("/registry/namespaces/default"), "");
-        assertThat(read()).isEqualTo(new Clients(true, main, false));
+        assertThat(read()).isEqualTo(new Clients(true, main, false, false));
 
         IntStream.range(0, ClientKeysReader.MAX_SCOPES).forEach(number -> putScope("/service/" + number, "{}"));
         assertThat(read().patroni()).hasSize(ClientKeysReader.MAX_SCOPES);

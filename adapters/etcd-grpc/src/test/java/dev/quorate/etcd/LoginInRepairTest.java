@@ -94,7 +94,9 @@ final class LoginInRepairTest {
         first = cluster.endpoints().getFirst();
         var etcd = bot(tls(made, "root"), Optional.empty());
         until(etcd, first, LoginInRepairTest::isCurrent);
+        assertThat(etcd.readLoginRequired(first, Await.DEADLINE)).contains(false);
         Users.require(first, new TlsContextCache(tls(made, "root")));
+        assertThat(etcd.readLoginRequired(first, Await.DEADLINE)).contains(true);
 
         assertThat(etcd.probeAdminRights(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(etcd.call(new EtcdCall.Save("by-name.db"), first, Await.DEADLINE))

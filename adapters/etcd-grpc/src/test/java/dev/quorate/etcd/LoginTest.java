@@ -2,8 +2,11 @@ package dev.quorate.etcd;
 
 import static dev.quorate.etcd.Users.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.google.protobuf.ByteString;
 import dev.quorate.contract.RealCluster;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Snapshot;
@@ -17,13 +20,18 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -161,6 +169,90 @@ final class LoginTest {
                 .isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.NO_SUCH_USER, "new"));
         assertThat(loginOf(as(Optional.empty())))
                 .isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.NO_CREDENTIALS, ""));
+    }
+
+    @Test
+    void the_bot_sees_authentication_come_and_go() {
+        var root = as(Optional.of(ROOT));
+        save(root, "open.db");
+        assertThat(root.readLoginRequired(endpoint, Await.DEADLINE)).contains(false);
+        requireLogin();
+        assertThat(root.readLoginRequired(endpoint, Await.DEADLINE)).contains(true);
+        assertThat(isCurrent(root)).isTrue();
+        assertThat(loginOf(root)).isEqualTo(new SnapshotLogin.NotNeeded(true));
+
+        Users.lift(endpoint);
+
+        assertThat(root.readLoginRequired(endpoint, Await.DEADLINE)).contains(false);
+        assertThat(loginOf(root)).isEqualTo(new SnapshotLogin.NotNeeded(false));
+    }
+
+    @Test
+    void the_copy_of_a_snapshot_without_any_user_admits_only_the_bot() throws IOException {
+        var bot = as(Optional.of(new EtcdAccess.Login("quorate", () -> "a new password")));
+        save(bot, "open.db");
+        var open = bot.listSnapshots().getFirst();
+        assertThat(bot.prepareRestore(open, Clients.UNKNOWN)).isEqualTo(open);
+
+        startFrom(bot.prepareRestore(open, Clients.UNKNOWN.withLogin(true)));
+
+        untilCurrent(bot);
+        assertThat(bot.probeAdminRights(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(silent(as(Optional.empty())).kind()).isEqualTo(Silence.DENIED);
+        assertThat(bot.listSnapshots()).hasSize(1).allMatch(bot::isIntact);
+    }
+
+    @Test
+    void a_damaged_snapshot_gets_no_copy_with_a_new_checksum() throws IOException {
+        var root = as(Optional.of(ROOT));
+        save(root, "open.db");
+        var open = root.listSnapshots().getFirst();
+        var bytes = Files.readAllBytes(Path.of(open.path()));
+        bytes[bytes.length - 1]++;
+        Files.write(Path.of(open.path()), bytes);
+
+        assertThatIOException()
+                .isThrownBy(() -> root.prepareRestore(open, Clients.UNKNOWN.withLogin(true)))
+                .withMessageContaining("checksum");
+    }
+
+    @Test
+    void the_copy_of_a_snapshot_lacks_only_the_election_keys_of_an_earlier_patroni_leader() throws IOException {
+        RawGrpc.to(endpoint, channel -> {
+            for (var key : List.of("moved/leader", "moved/sync", "moved/config", "same/leader", "same/sync")) {
+                var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("/service/" + key));
+                KVGrpc.newBlockingStub(channel)
+                        .put(put.setValue(ByteString.copyFromUtf8("node1")).build());
+            }
+        });
+        var etcd = as(Optional.empty());
+        save(etcd, "patroni.db");
+        var scopes = List.of(
+                new Clients.PatroniScope("moved", Clients.PatroniMode.DEMOTES, 10, 30, "node2"),
+                new Clients.PatroniScope("same", Clients.PatroniMode.DEMOTES, 10, 30, "node1"));
+
+        startFrom(etcd.prepareRestore(etcd.listSnapshots().getFirst(), new Clients(false, scopes, false, false)));
+
+        untilCurrent(etcd);
+        var all = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("/"))
+                .setRangeEnd(ByteString.copyFromUtf8("0"));
+        RawGrpc.to(
+                endpoint,
+                channel -> assertThat(KVGrpc.newBlockingStub(channel)
+                                .range(all.build())
+                                .getKvsList())
+                        .map(found -> found.getKey().toStringUtf8())
+                        .containsExactly("/service/moved/config", "/service/same/leader", "/service/same/sync"));
+    }
+
+    /// The member's log has no change after the snapshot, so it can stay.
+    private void startFrom(Snapshot snapshot) throws IOException {
+        assertThat(as(Optional.empty()).isIntact(snapshot)).isTrue();
+        cluster.killMember(0);
+        var bytes = Files.readAllBytes(Path.of(snapshot.path()));
+        Files.write(cluster.data(0).resolve("member/snap/db"), Arrays.copyOf(bytes, bytes.length - 32));
+        cluster.startMember(0);
     }
 
     @Test

@@ -24,7 +24,7 @@ final class PatroniConfigTest {
         {"failsafe_mode": true, "pause": true}               | PAUSED   | 10 | 30
         """)
     void values_mean_what_they_mean_to_patroni(String json, PatroniMode mode, int min, int max) {
-        assertThat(PatroniConfig.parse("main", json, true)).isEqualTo(new PatroniScope("main", mode, min, max));
+        assertThat(PatroniConfig.parse("main", json, true, "")).isEqualTo(new PatroniScope("main", mode, min, max, ""));
     }
 
     @ParameterizedTest
@@ -39,12 +39,12 @@ final class PatroniConfigTest {
                 "{\"retry_timeout\": 2000000000}"
             })
     void malformed_settings_promise_nothing(String json) {
-        assertThat(PatroniConfig.parse("main", json, true).mode()).isEqualTo(PatroniMode.UNREADABLE);
+        assertThat(PatroniConfig.parse("main", json, true, "").mode()).isEqualTo(PatroniMode.UNREADABLE);
     }
 
     @Test
     void failsafe_mode_does_not_count_without_its_key() {
-        assertThat(PatroniConfig.parse("main", "{\"failsafe_mode\": true}", false)
+        assertThat(PatroniConfig.parse("main", "{\"failsafe_mode\": true}", false, "")
                         .mode())
                 .isEqualTo(PatroniMode.DEMOTES);
     }

@@ -5,13 +5,17 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.TlsContextCache;
+import io.etcd.jetcd.api.AuthDisableRequest;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 
 /// Switches etcd's authentication on, with one user who has the role root and one who may do nothing.
 final class Users {
@@ -33,6 +37,21 @@ final class Users {
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    static void lift(Url endpoint) {
+        RawGrpc.to(endpoint, channel -> {
+            var auth = AuthGrpc.newBlockingStub(channel).withDeadline(GrpcDeadlines.after(Await.DEADLINE));
+            var login = AuthenticateRequest.newBuilder()
+                    .setName(ROOT.user())
+                    .setPassword(ROOT.password().get());
+            var headers = new Metadata();
+            headers.put(
+                    Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                    auth.authenticate(login.build()).getToken());
+            auth.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .authDisable(AuthDisableRequest.getDefaultInstance());
+        });
     }
 
     private static void require(Channel channel) {

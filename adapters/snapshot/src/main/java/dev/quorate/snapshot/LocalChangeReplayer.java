@@ -1,7 +1,6 @@
 package dev.quorate.snapshot;
 
 import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
@@ -11,7 +10,6 @@ import dev.quorate.core.port.ChangeReplayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,7 +36,7 @@ public record LocalChangeReplayer(LocalRestoreTester machine) implements ChangeR
                 unknownLeases = restoreLeases(editor, used, changes);
                 editor.commit();
             }
-            var sha256 = appendChecksum(file, cancellation);
+            var sha256 = DatabaseEditor.appendChecksum(file, cancellation::throwIfCanceled);
             try (var content = Files.newInputStream(file)) {
                 receiver.receive(Files.size(file), sha256, content);
             }
@@ -63,7 +61,7 @@ public record LocalChangeReplayer(LocalRestoreTester machine) implements ChangeR
                 editor.replaceLeases(Map.of());
                 editor.commit();
             }
-            var _ = appendChecksum(file, limited);
+            var _ = DatabaseEditor.appendChecksum(file, limited::throwIfCanceled);
             return readHash(new ScratchEtcd(scratch, toolset, limited), file, changes.last());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -114,23 +112,5 @@ public record LocalChangeReplayer(LocalRestoreTester machine) implements ChangeR
         used.forEach(lease -> ttls.put(lease, DEFAULT_LEASE_SECONDS));
         editor.replaceLeases(ttls);
         return used.size();
-    }
-
-    /// A snapshot is the database and its SHA-256. Returns that of both together.
-    private static String appendChecksum(Path database, Cancellation cancellation) throws IOException {
-        var inner = Sha256.newDigest();
-        var outer = Sha256.newDigest();
-        try (var in = Files.newInputStream(database)) {
-            var buffer = new byte[BUFFER_BYTES];
-            for (var count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                cancellation.throwIfCanceled();
-                inner.update(buffer, 0, count);
-                outer.update(buffer, 0, count);
-            }
-        }
-        var checksum = inner.digest();
-        Files.write(database, checksum, StandardOpenOption.APPEND);
-        outer.update(checksum);
-        return Sha256.toHex(outer);
     }
 }

@@ -7,17 +7,35 @@ import java.util.Optional;
 /// - `revision`: 0 if it could not be read
 /// - `stranded`: it is the data of an undone lone start, and its newest write is not known to be anywhere else
 /// - `database`: what was read of it, which can tell on which side of a [HistoryBreak] it is
-public record AsideCopy(Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database) {
+/// - `isLogRead`: whether the bot has tried to read its write-ahead log, which it does only before a card
+public record AsideCopy(
+        Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database, boolean isLogRead) {
     public AsideCopy(Address host, String path, DatabaseEnd database) {
-        this(host, path, database.revision(), false, Optional.of(database));
+        this(host, path, database.revision(), false, Optional.of(database), false);
     }
 
     public AsideCopy(Address host, String path, long revision, boolean stranded) {
-        this(host, path, revision, stranded, Optional.empty());
+        this(host, path, revision, stranded, Optional.empty(), false);
     }
 
     public AsideCopy(Address host, String path, long revision) {
         this(host, path, revision, false);
+    }
+
+    /// `owner` is empty if etcd could not start from that log.
+    public AsideCopy withLog(Optional<HostView.WalIdentity> owner) {
+        return new AsideCopy(
+                host,
+                path,
+                revision,
+                stranded,
+                database.map(stored -> owner.map(stored::ownedBy).orElse(stored)),
+                true);
+    }
+
+    /// Whether its log has turned out to be damaged, missing, or somebody else's.
+    public boolean lacksLogOf(HostView.WalIdentity member) {
+        return isLogRead && !database.flatMap(DatabaseEnd::owner).equals(Optional.of(member));
     }
 
     /// The name of its directory.

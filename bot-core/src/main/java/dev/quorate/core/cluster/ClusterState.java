@@ -435,6 +435,10 @@ public record ClusterState(
         return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found, exam, schedule);
     }
 
+    public ClusterState withSnapshots(List<Snapshot> listed) {
+        return new ClusterState(name, at, endpoints, hosts, listed, hashes, before, lineage, aside, exam, schedule);
+    }
+
     /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
     public boolean holdsOutdatedLog(Address host) {
         return health() instanceof ClusterHealth.Clear clear

@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 /// - `members`: the list that etcd would start with, as [StoredMembership] reads it; empty if that is damaged
 /// - `oldest`: the first changes that it still has, in their order
 /// - `compacted`: whether a compaction may have taken earlier ones
+/// - `owner`: the ids in its member's log; empty unless that was read to its end
+/// - `lacksLogin`: whether it is known to have authentication off
 public record DatabaseEnd(
         long revision,
         long index,
@@ -39,7 +41,9 @@ public record DatabaseEnd(
         boolean reproducible,
         List<StoredMembers.One> members,
         List<StoredChange> oldest,
-        boolean compacted) {
+        boolean compacted,
+        Optional<HostView.WalIdentity> owner,
+        boolean lacksLogin) {
 
     public DatabaseEnd {
         learners = Set.copyOf(learners);
@@ -75,6 +79,8 @@ public record DatabaseEnd(
                 reproducible,
                 members,
                 List.of(),
+                false,
+                Optional.empty(),
                 false);
     }
 
@@ -160,6 +166,14 @@ public record DatabaseEnd(
         return copyWith(copy -> copy.reproducible = found);
     }
 
+    public DatabaseEnd ownedBy(HostView.WalIdentity found) {
+        return copyWith(copy -> copy.owner = Optional.of(found));
+    }
+
+    public DatabaseEnd lackingLogin(boolean found) {
+        return copyWith(copy -> copy.lacksLogin = found);
+    }
+
     public DatabaseEnd withOldest(List<StoredChange> found, boolean isCompacted) {
         return copyWith(copy -> {
             copy.oldest = found;
@@ -194,7 +208,9 @@ public record DatabaseEnd(
                 copy.reproducible,
                 copy.members,
                 copy.oldest,
-                copy.compacted);
+                copy.compacted,
+                copy.owner,
+                copy.lacksLogin);
     }
 
     private final class Builder {
@@ -209,5 +225,7 @@ public record DatabaseEnd(
         List<StoredMembers.One> members = DatabaseEnd.this.members;
         List<StoredChange> oldest = DatabaseEnd.this.oldest;
         boolean compacted = DatabaseEnd.this.compacted;
+        Optional<HostView.WalIdentity> owner = DatabaseEnd.this.owner;
+        boolean lacksLogin = DatabaseEnd.this.lacksLogin;
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A snapshot file that was verified when it was written: its trailing SHA-256 matches its content. `bytes` is the
 /// file's size. `revision` is at least the store's revision when the stream began.
@@ -19,6 +20,9 @@ public record Snapshot(
         List<Alarm> alarms,
         Provenance provenance,
         SnapshotLogin login) {
+
+    /// Begins the name of a folder beside the snapshots, which has the changed copy of one that a restore sends.
+    public static final String RESTORE_COPY_PREFIX = ".restore-";
 
     /// Clocks are corrected by a little all the time.
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
@@ -63,6 +67,19 @@ public record Snapshot(
 
     public Snapshot with(SnapshotLogin judged) {
         return new Snapshot(at, path, bytes, sha256, revision, alarms, provenance, judged);
+    }
+
+    public Snapshot copiedTo(String copyPath, String copySha256) {
+        return new Snapshot(at, copyPath, bytes, copySha256, revision, alarms, provenance, login);
+    }
+
+    /// Whether a plan that sends this file restores this snapshot, as it is or as a changed copy.
+    public boolean isSourceOf(String sentPath) {
+        return toOriginalPath(path).equals(toOriginalPath(sentPath));
+    }
+
+    public static String toOriginalPath(String sentPath) {
+        return sentPath.replaceFirst("/" + Pattern.quote(RESTORE_COPY_PREFIX) + "[^/]+(?=/[^/]+$)", "");
     }
 
     public String fileName() {

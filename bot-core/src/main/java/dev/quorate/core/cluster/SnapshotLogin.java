@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.util.List;
 import java.util.Optional;
 
 /// Whether the bot could log in as root to a cluster restored from a snapshot, which brings back its users and
@@ -13,7 +14,7 @@ public sealed interface SnapshotLogin {
 
     /// Authentication is disabled in the snapshot.
     ///
-    /// - `neededNow`: the cluster is known to have it enabled, so a restore would disable it
+    /// - `neededNow`: the cluster is known to have it enabled, so a restore enables it in a copy
     record NotNeeded(boolean neededNow) implements SnapshotLogin {}
 
     record Works() implements SnapshotLogin {}
@@ -37,12 +38,19 @@ public sealed interface SnapshotLogin {
         NOT_ROOT
     }
 
+    /// Whether one of these lacks a login that the cluster is known to demand.
+    static boolean isRequiredNow(List<Snapshot> snapshots) {
+        return snapshots.stream().anyMatch(one -> one.login().equals(new NotNeeded(true)));
+    }
+
     /// Empty if there is nothing to say.
     default Optional<String> describe() {
         return switch (this) {
             case Unknown _ -> Optional.empty();
             case NotNeeded(var neededNow) ->
-                neededNow ? Optional.of("Authentication is disabled in this snapshot.") : Optional.empty();
+                neededNow
+                        ? Optional.of("Authentication is disabled in this snapshot, so a restore turns it on.")
+                        : Optional.empty();
             case Unchecked _ -> Optional.of("I have not checked my password against this snapshot.");
             case Works _ -> Optional.of("My etcd login will work after a restore.");
             case Fails fails ->

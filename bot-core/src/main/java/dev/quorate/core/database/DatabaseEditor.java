@@ -1,12 +1,16 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.cluster.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// the history never takes room on the disk, and the result is as small as after a defragmentation.
 public final class DatabaseEditor implements Closeable {
     private static final int REVISION_BYTES = 2 * Long.BYTES + 1;
+    private static final int BUFFER_BYTES = 256 << 10;
     private static final List<String> COMPACTION_MARKS = List.of("finishedCompactRev", "scheduledCompactRev");
 
     private final BoltFile base;
@@ -42,6 +47,11 @@ public final class DatabaseEditor implements Closeable {
 
     public interface ChangeVisitor {
         void visit(long revision, boolean isDeletion, ByteBuffer stored) throws IOException;
+    }
+
+    /// Throws to break off a long piece of work.
+    public interface Checkpoint {
+        void pass() throws IOException;
     }
 
     /// Of each key's records up to `revision`, only the last one stays, unless it is a deletion.
@@ -154,14 +164,89 @@ public final class DatabaseEditor implements Closeable {
     }
 
     private void markCompaction(long upTo) throws IOException {
-        var entries = new TreeMap<ByteBuffer, ByteBuffer>();
-        requireBucket(base, "meta").walkForward(entry -> entries.put(entry.key(), entry.readWholeValue()));
-        COMPACTION_MARKS.forEach(mark -> entries.put(StandardCharsets.US_ASCII.encode(mark), toId(upTo, 0, false)));
-        var meta = writer.beginTree();
+        putEntries("meta", COMPACTION_MARKS, toId(upTo, 0, false));
+    }
+
+    /// Gives these entries one value, and keeps the others as the snapshot has them.
+    private void putEntries(String bucket, List<String> names, ByteBuffer value) throws IOException {
+        var entries = new TreeMap<byte[], ByteBuffer>(Arrays::compareUnsigned);
+        requireBucket(base, bucket).walkForward(entry -> {
+            var name = new byte[entry.key().remaining()];
+            entry.key().duplicate().get(name);
+            entries.put(name, entry.readWholeValue());
+        });
+        names.forEach(name -> entries.put(name.getBytes(StandardCharsets.UTF_8), value));
+        var tree = writer.beginTree();
         for (var entry : entries.entrySet()) {
-            meta.add(entry.getKey(), entry.getValue());
+            tree.add(ByteBuffer.wrap(entry.getKey()), entry.getValue());
         }
-        writer.replaceBucket("meta", meta);
+        writer.replaceBucket(bucket, tree);
+    }
+
+    /// Turns authentication on, and stores this user as `authpb.User{name=1, password=2, roles=3}` with the role root.
+    /// Without a hash, a user of the snapshot keeps the password.
+    public void requireLogin(String user, Optional<String> bcryptHash) throws IOException {
+        var known = base.findEntry("authUsers", user);
+        var kept = known.isPresent()
+                ? ProtobufFields.of(known.get().readWholeValue()).bytes(2)
+                : ByteBuffer.allocate(0);
+        var stored = new ByteArrayOutputStream();
+        ProtobufFields.writeBytes(stored, 1, user.getBytes(StandardCharsets.UTF_8));
+        ProtobufFields.writeBytes(
+                stored, 2, bcryptHash.map(StandardCharsets.UTF_8::encode).orElse(kept));
+        ProtobufFields.writeBytes(stored, 3, "root".getBytes(StandardCharsets.UTF_8));
+        putEntries("authUsers", List.of(user), ByteBuffer.wrap(stored.toByteArray()));
+        putEntries("auth", List.of("authEnabled"), ByteBuffer.wrap(new byte[] {1}));
+    }
+
+    /// Returns the values of those of these keys that exist.
+    public static Map<String, String> readValues(ByteSource snapshot, Set<String> names) throws IOException {
+        var values = new HashMap<String, String>();
+        requireBucket(BoltFile.open(snapshot), "key").walkForward(entry -> {
+            var fields = KeyValueFields.of(entry.readWholeValue());
+            if (entry.key().remaining() > REVISION_BYTES) {
+                values.remove(fields.name());
+            } else if (names.contains(fields.name())) {
+                values.put(
+                        fields.name(),
+                        StandardCharsets.UTF_8.decode(fields.value()).toString());
+            }
+        });
+        return values;
+    }
+
+    /// Deletes these keys, which must exist, in one new revision.
+    public void deleteKeys(List<String> names) throws IOException {
+        if (names.isEmpty()) {
+            return;
+        }
+        var next = readEnding(base).revision() + 1;
+        Changes deletions = visitor -> {
+            for (var name : names) {
+                var stored = new ByteArrayOutputStream();
+                ProtobufFields.writeBytes(stored, 1, name.getBytes(StandardCharsets.ISO_8859_1));
+                visitor.visit(next, true, ByteBuffer.wrap(stored.toByteArray()));
+            }
+        };
+        var _ = writeKeys(deletions, new Compaction(0, true));
+    }
+
+    /// A snapshot is the database and its SHA-256. Returns that of both together.
+    public static String appendChecksum(Path database, Checkpoint checkpoint) throws IOException {
+        var inner = Sha256.newDigest();
+        var outer = Sha256.newDigest();
+        try (var in = Files.newInputStream(database)) {
+            var buffer = new byte[BUFFER_BYTES];
+            for (var count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                checkpoint.pass();
+                inner.update(buffer, 0, count);
+                outer.update(buffer, 0, count);
+            }
+        }
+        var checksum = inner.digest();
+        Files.write(database, checksum, StandardOpenOption.APPEND);
+        outer.update(checksum);
+        return Sha256.toHex(outer);
     }
 
     public void replaceLeases(Map<Long, Long> ttls) throws IOException {

@@ -74,6 +74,7 @@ public final class EtcdDatabase {
                     .withOldest(tryReadOldest(keys, compacted > 0), compacted > 0)
                     .withMembers(tryReadMembers(bolt))
                     .alarmed(readAlarms(bolt))
+                    .lackingLogin(lacksLogin(bolt))
                     .withSize(bolt.allocatedBytes())
                     .withClusterVersion(tryReadVersion(bolt));
             return new Found(StoredMembership.correctRoles(readConfState(meta), end));
@@ -95,6 +96,20 @@ public final class EtcdDatabase {
             return readVersion(bolt);
         } catch (CorruptFileException _) {
             return Optional.empty();
+        }
+    }
+
+    static boolean requiresLogin(BoltFile bolt) throws IOException {
+        var flag = bolt.findEntry("auth", "authEnabled");
+        return flag.isPresent() && flag.get().readValue(1).equals(ByteBuffer.wrap(new byte[] {1}));
+    }
+
+    /// False also if that part of the file is damaged.
+    private static boolean lacksLogin(BoltFile bolt) throws IOException {
+        try {
+            return !requiresLogin(bolt);
+        } catch (CorruptFileException _) {
+            return false;
         }
     }
 

@@ -25,8 +25,7 @@ public sealed interface StoredAuth {
     /// Throws for a damaged file as for an unreadable one.
     static StoredAuth read(ByteSource file, String user) throws IOException {
         var bolt = BoltFile.open(file);
-        var flag = readValue(bolt, "auth", "authEnabled");
-        if (flag.filter(bytes -> bytes.hasRemaining() && bytes.get() == 1).isEmpty()) {
+        if (!EtcdDatabase.requiresLogin(bolt)) {
             return new Disabled();
         }
         return readValue(bolt, "authUsers", user).map(StoredAuth::parseUser).orElseGet(NoSuchUser::new);

@@ -164,7 +164,8 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
                 meanwhile + " If PostgreSQL stays read-only afterwards, restart Patroni, which may reject the"
                         + " recovered cluster as stale.";
             case TO_BACKUP ->
-                meanwhile + " The backup's settings and leader return, which can end a pause and cause a failover. "
+                meanwhile + " The backup's settings return, which can end a pause and cause a failover."
+                        + " A snapshot's leader returns only if it is the one that I last saw. "
                         + PATRONI_RESTART;
         };
     }

@@ -40,7 +40,7 @@ public record RestoreTestRemark(ClusterState seen) {
 
     private boolean isTested(Action.SendSnapshot sent) {
         return seen.snapshots().stream()
-                .anyMatch(one -> one.sha256().equals(sent.sha256()) && one.is(Proof.Kind.RESTORED));
+                .anyMatch(one -> one.isSourceOf(sent.fileName()) && one.is(Proof.Kind.RESTORED));
     }
 
     private String describeMissingTest() {

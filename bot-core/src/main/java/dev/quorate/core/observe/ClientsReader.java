@@ -22,12 +22,20 @@ public record ClientsReader(EtcdReader etcd) {
 
     /// Empty if no member tells.
     public Optional<Clients> read(ClusterState seen) {
+        return findNewestMember(seen).flatMap(view -> readFrom(view, seen));
+    }
+
+    /// Empty if no member tells.
+    public Optional<Boolean> readLoginRequired(ClusterState seen) {
+        return findNewestMember(seen).flatMap(view -> etcd.readLoginRequired(view.endpoint(), DEADLINE));
+    }
+
+    private static Optional<EndpointView.Answered> findNewestMember(ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.status().version().generation() == Generation.V3)
                 .filter(view -> seen.lineage().accepts(view.status().clusterId()))
                 .max(Comparator.comparing(EndpointView.Answered::isServing)
-                        .thenComparingLong(view -> view.status().revision()))
-                .flatMap(view -> readFrom(view, seen));
+                        .thenComparingLong(view -> view.status().revision()));
     }
 
     /// For a caller that remembers nothing.
@@ -43,6 +51,8 @@ public record ClientsReader(EtcdReader etcd) {
                 ? Vitals.Part.KUBERNETES
                 : Vitals.Part.CLIENTS;
         var found = etcd.readVitals(member.endpoint(), Set.of(part), deadline).contents();
-        return found.kubernetes().orElse(false) ? Optional.of(new Clients(true, List.of(), false)) : found.clients();
+        return found.kubernetes().orElse(false)
+                ? Optional.of(new Clients(true, List.of(), false, false))
+                : found.clients();
     }
 }

@@ -92,7 +92,7 @@ record StoppedWalReader(HostReader hosts) {
         };
     }
 
-    private static HostView withData(HostView view, HostView.DataDirectory data) {
+    static HostView withData(HostView view, HostView.DataDirectory data) {
         return new HostView.Reached(
                 view.address(), view.evidence(), view.seen().orElseThrow().with(data));
     }

@@ -161,7 +161,7 @@ public final class Trial {
 
     private Optional<Snapshot> findSnapshot(String path) {
         return seen.snapshots().stream()
-                .filter(snapshot -> snapshot.path().equals(path))
+                .filter(snapshot -> snapshot.isSourceOf(path))
                 .findFirst();
     }
 

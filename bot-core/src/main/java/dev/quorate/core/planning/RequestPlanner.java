@@ -8,9 +8,11 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.SourceLogReader;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -21,6 +23,7 @@ import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -118,10 +121,19 @@ public record RequestPlanner(
                 .resolveSlots(request.snapshot().exactSlots());
         var asker = request.requester().person().map(Person::name).orElse("nobody");
         var ask = new Ask(command.runbook(), seen.name(), slots, command.reason(), asker);
-        var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(seen, runbook));
+        var complete = addSourceLogs(
+                ask, runbook, cluster, new Observer(clock).observe(cluster, new Purpose.PlanCompletion(seen, runbook)));
         var question = request.snapshot().askAboutLatest(complete);
         if (question.isPresent()) {
             return new Declined(question.get());
+        }
+        // Only a listed person may make the bot write a copy to its disk.
+        if (request.requester().person().isPresent()) {
+            try {
+                complete = request.snapshot().protectClients(complete, cluster.etcd());
+            } catch (IOException e) {
+                return new Declined(RequestedSnapshot.refuseUnprotected(complete, e));
+            }
         }
         var job = new PlanJob(
                 runbook, ask, seen, complete, Optional.of(new PlanJob.Access(cluster, disk)), Optional.of(request));
@@ -130,6 +142,18 @@ public record RequestPlanner(
             case Refusal refusal when refusal.code() == RefusalCode.SECOND_PERSON_NEEDED -> new Declined(refusal);
             case Refusal refusal -> refuse(request, refusal, complete);
         };
+    }
+
+    /// Only a recovery replays a log.
+    private static ClusterState addSourceLogs(Ask ask, Runbook runbook, ClusterReader cluster, ClusterState seen)
+            throws InterruptedException {
+        if (!runbook.details().contains(Detail.REPLAYED_DATA)) {
+            return seen;
+        }
+        var logs = new SourceLogReader(cluster.hosts());
+        return ask.slots().get("DIR") instanceof Ask.ForName(var backup)
+                ? logs.addLogOfBackup(backup, seen)
+                : logs.markDamagedLiveLogs(seen);
     }
 
     /// The question of which snapshot is meant goes before any refusal. It gets no diagnosis, because the advisor

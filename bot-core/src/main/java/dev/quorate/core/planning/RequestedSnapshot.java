@@ -1,12 +1,19 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +41,32 @@ record RequestedSnapshot(ParsedCommand.PlanRequest asked, SnapshotProvider.Ready
         var slots = new HashMap<>(asked.slots());
         supplied.fileName().ifPresent(name -> slots.put(SLOT, new Ask.ForName(name)));
         return slots;
+    }
+
+    /// Puts a changed copy in the place of a snapshot that would turn the login off, or bring back an earlier Patroni
+    /// leader. The plan and the commands for a person then both name that copy.
+    ClusterState protectClients(ClusterState seen, EtcdReader etcd) throws IOException {
+        var file = exactSlots().get(SLOT) instanceof Ask.ForName(var word)
+                ? Survey.findFile(seen, word).filter(seen.catalog()::isOnDisk)
+                : Optional.<Snapshot>empty();
+        var known = seen.lineage().clients();
+        var clients = known.withLogin(known.mustLogIn() || SnapshotLogin.isRequiredNow(seen.snapshots()));
+        if (file.isEmpty() || !(clients.mustLogIn() || clients.hasPatroni())) {
+            return seen;
+        }
+        var copy = etcd.prepareRestore(file.get(), clients);
+        return seen.withSnapshots(seen.snapshots().stream()
+                .map(one -> one.isSourceOf(copy.path()) ? one.copiedTo(copy.path(), copy.sha256()) : one)
+                .toList());
+    }
+
+    static Refusal refuseUnprotected(ClusterState seen, IOException failure) {
+        return new Refusal(
+                RefusalCode.SNAPSHOT_UNUSABLE,
+                "I did not plan to restore " + seen.name() + ".",
+                "I must check the snapshot's login and Patroni's leader, and may have to change them in a copy."
+                        + " That failed: " + IoErrorText.describe(failure) + ".",
+                Remedy.byHand("Fix that and ask again, or name another of the snapshots that `snapshots` lists."));
     }
 
     /// Asks which snapshot is meant, if the observation shows a loss that was unknown when `latest` was chosen.

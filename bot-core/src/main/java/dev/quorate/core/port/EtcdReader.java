@@ -1,5 +1,6 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Shared;
@@ -70,6 +71,17 @@ public interface EtcdReader {
 
     /// Reads one of those files through, and returns whether it still has the checksum that it was saved with.
     boolean isIntact(Snapshot snapshot);
+
+    /// Returns that snapshot, or a copy that is changed to protect these clients: it demands a login if they must log
+    /// in, and has no other Patroni leader than theirs. The message of an IOException is a clause for people.
+    default Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        throw new IOException("I cannot change the snapshots of this cluster");
+    }
+
+    /// Whether etcd's authentication is on. Returns within the deadline. Empty if the member does not tell.
+    default Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return Optional.empty();
+    }
 
     /// Reads the last change in one of those files.
     Optional<StoredChange> readLastChange(Snapshot snapshot);

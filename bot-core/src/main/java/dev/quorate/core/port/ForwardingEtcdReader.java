@@ -1,5 +1,6 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
@@ -75,6 +76,16 @@ public interface ForwardingEtcdReader extends EtcdReader {
     @Override
     default List<Snapshot> listSnapshots() {
         return etcd().listSnapshots();
+    }
+
+    @Override
+    default Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        return etcd().prepareRestore(snapshot, clients);
+    }
+
+    @Override
+    default Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return etcd().readLoginRequired(endpoint, deadline);
     }
 
     @Override

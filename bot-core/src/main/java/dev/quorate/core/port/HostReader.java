@@ -47,7 +47,7 @@ public interface HostReader {
     WalResult readWal(Address host, String dataDirectory, Duration deadline);
 
     /// Like `readWal`, for a log that a process may be writing, such as that of a running but unresponsive member.
-    /// Entries that are just being written may be missing.
+    /// Entries that are just being written may be missing. It also takes a `member` directory that was set aside.
     WalResult readWalInUse(Address host, String dataDirectory, Duration deadline);
 
     /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if

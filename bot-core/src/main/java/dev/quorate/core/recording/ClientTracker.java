@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.observe.ClientsReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
@@ -13,6 +14,7 @@ import dev.quorate.core.port.store.Outbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -30,8 +32,9 @@ final class ClientTracker {
 
     private static final String KUBERNETES_LINE = "kubernetes";
     private static final String UNREAD_SCOPES_LINE = "unread-scopes";
-    private static final Pattern SCOPE_LINE =
-            Pattern.compile("(?m)^patroni (DEMOTES|UNREADABLE|FAILSAFE|PAUSED) (\\d{1,9}) (\\d{1,9}) (.*)$");
+    private static final String LOGIN_LINE = "login";
+    private static final Pattern SCOPE_LINE = Pattern.compile(
+            "(?m)^patroni (DEMOTES|UNREADABLE|FAILSAFE|PAUSED) (\\d{1,9}) (\\d{1,9}) (.*)$(?:\\nleader (.*))?");
 
     private final Outbox store;
     private final Clock clock;
@@ -46,20 +49,25 @@ final class ClientTracker {
     ClusterState addClients(ClusterState seen, EtcdReader etcd, boolean isPoll) {
         var known = parse(store.metadata(HistoryMarks.OWNER, keyOf(seen.name())).orElse(""));
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
-        if (isPoll && !(hasQuorum && isDue(seen.name(), known))) {
-            return seen.with(seen.lineage().with(known));
-        }
-        lastReads.put(seen.name(), clock.elapsed());
-        // A cluster that has lost its data still has its clients.
-        var isIntact = hasQuorum && !(seen.lineage().continuity() instanceof Continuity.Broken);
-        var clients = new ClientsReader(etcd)
-                .read(seen)
-                .filter(read -> isIntact || !read.isUnknown())
-                .orElse(known);
+        var mayRead = !isPoll || (hasQuorum && isDue(seen.name(), known));
+        var read = mayRead ? readClients(seen, new ClientsReader(etcd), known) : known;
+        // The listing of snapshots knows of a login at once, and the disks may not last until the next reading.
+        var clients = read.withLogin(read.mustLogIn() || SnapshotLogin.isRequiredNow(seen.snapshots()));
         if (!clients.equals(known)) {
             save(seen.name(), clients);
         }
         return seen.with(seen.lineage().with(clients));
+    }
+
+    /// A cluster that has lost its data still has its clients, and they still have to log in.
+    private Clients readClients(ClusterState seen, ClientsReader reader, Clients known) {
+        lastReads.put(seen.name(), clock.elapsed());
+        var isIntact = seen.health() instanceof ClusterHealth.Clear
+                && !(seen.lineage().continuity() instanceof Continuity.Broken);
+        return reader.read(seen)
+                .filter(read -> isIntact || !read.isUnknown())
+                .orElse(known)
+                .withLogin(isIntact ? reader.readLoginRequired(seen).orElse(known.mustLogIn()) : known.mustLogIn());
     }
 
     private boolean isDue(ClusterName cluster, Clients known) {
@@ -88,9 +96,12 @@ final class ClientTracker {
         if (clients.hasUnreadScopes()) {
             lines.add(UNREAD_SCOPES_LINE);
         }
+        if (clients.mustLogIn()) {
+            lines.add(LOGIN_LINE);
+        }
         for (var scope : clients.patroni()) {
             lines.add("patroni " + scope.mode() + " " + scope.minSeconds() + " " + scope.maxSeconds() + " "
-                    + scope.name());
+                    + scope.name() + "\nleader " + scope.leader());
         }
         return lines.toString();
     }
@@ -103,9 +114,14 @@ final class ClientTracker {
                         line.group(4),
                         Clients.PatroniMode.valueOf(line.group(1)),
                         Integer.parseInt(line.group(2)),
-                        Integer.parseInt(line.group(3))))
+                        Integer.parseInt(line.group(3)),
+                        Objects.requireNonNullElse(line.group(5), "")))
                 .toList();
         var lines = text.lines().toList();
-        return new Clients(lines.contains(KUBERNETES_LINE), scopes, lines.contains(UNREAD_SCOPES_LINE));
+        return new Clients(
+                lines.contains(KUBERNETES_LINE),
+                scopes,
+                lines.contains(UNREAD_SCOPES_LINE),
+                lines.contains(LOGIN_LINE));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -229,6 +230,11 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     /// Simulated snapshots are not files, so nothing can damage them.
+    @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) {
+        return snapshot;
+    }
+
     @Override
     public boolean isIntact(Snapshot snapshot) {
         return true;

@@ -83,7 +83,7 @@ class SimulatedDatabaseFiles {
                                 revision -> OptionalLong.of(
                                         keyCounter.applyAsLong(data.newestChange.atRevision(revision))))),
                 parts.contains(Vitals.Part.CLIENTS)
-                        ? Optional.of(new Clients(holdsKubernetes, patroniScopes, false))
+                        ? Optional.of(new Clients(holdsKubernetes, patroniScopes, false, false))
                         : Optional.empty(),
                 Optional.empty());
     }

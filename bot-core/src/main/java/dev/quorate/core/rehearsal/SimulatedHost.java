@@ -299,9 +299,12 @@ class SimulatedHost {
     WalResult readWalInUse(String directory, long databaseBytes) {
         return visibleData()
                 .filter(_ -> directory.equals(installation.dataDirectory()))
+                .or(() -> dataIn(directory))
                 .<WalResult>map(own -> new WalResult.Read(
                         own.logEnd(),
-                        readDatabase(own).map(stored -> stored.withSize(databaseBytes)),
+                        readDatabase(own)
+                                .map(stored -> stored.withSize(databaseBytes)
+                                        .ownedBy(new HostView.WalIdentity(own.member, own.cluster))),
                         Optional.of(own.readV2Writes()).filter(_ -> hasV2Clients())))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
     }

@@ -57,7 +57,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         var snapshot = findSnapshotPath();
         if (snapshot.isPresent()) {
             return checker.etcd().listSnapshots().stream()
-                    .filter(one -> one.path().equals(snapshot.get()))
+                    .filter(one -> one.isSourceOf(snapshot.get()))
                     .findFirst()
                     .map(this::readSnapshot);
         }

@@ -37,7 +37,8 @@ final class EarlySnapshotPolicy {
         this.log = log;
         this.settings = settings;
         clock = log.snapshots().clock();
-        unloggedChanges = new UnloggedChangePoller(log.snapshots().ports().source()::readMetrics, clock);
+        var source = log.snapshots().ports().source();
+        unloggedChanges = new UnloggedChangePoller(source::readMetrics, source::requiresLogin, clock);
     }
 
     void update(ChangeLogCatalog catalog) {

@@ -11,7 +11,13 @@ import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /// One cluster's snapshots, and the ports that work on them. A cluster without a schedule has only its folder used.
 public record SnapshotPorts(
@@ -50,6 +56,27 @@ public record SnapshotPorts(
         return folder.snapshots().stream()
                 .filter(one -> one.fileName().equals(fileName))
                 .findFirst();
+    }
+
+    /// A changed copy stays for an hour, because somebody may restore it by hand.
+    void deleteUnusedRestoreCopies(Supplier<Set<String>> pathsInUse, Instant now) throws IOException {
+        if (!Files.isDirectory(folder.path())) {
+            return;
+        }
+        try (var copies = Files.newDirectoryStream(folder.path(), Snapshot.RESTORE_COPY_PREFIX + "*")) {
+            for (var copy : copies) {
+                if (Files.getLastModifiedTime(copy).toInstant().isBefore(now.minus(Duration.ofHours(1)))
+                        && pathsInUse.get().stream()
+                                .noneMatch(path -> Path.of(path).startsWith(copy))) {
+                    try (var files = Files.newDirectoryStream(copy)) {
+                        for (var file : files) {
+                            Files.delete(file);
+                        }
+                    }
+                    Files.delete(copy);
+                }
+            }
+        }
     }
 
     /// Only for a cluster that has off-site storage.

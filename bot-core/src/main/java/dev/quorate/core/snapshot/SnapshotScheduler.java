@@ -7,6 +7,7 @@ import dev.quorate.core.changelog.SnapshotComparer;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.delivery.chat.Result;
@@ -174,7 +175,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
                         .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
                 clusters.values()
                         .forEach(cluster -> runCatching(
-                                () -> deleteUnusedKeys(cluster.known().ports()), () -> {}));
+                                () -> deleteUnusedCopies(cluster.known().ports()), () -> {}));
             }
         } finally {
             busySince = Optional.empty();
@@ -199,11 +200,15 @@ public final class SnapshotScheduler implements SnapshotProvider {
         }
     }
 
-    private void deleteUnusedKeys(SnapshotPorts ports) {
+    private void deleteUnusedCopies(SnapshotPorts ports) {
         try {
             KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.now());
+            ports.deleteUnusedRestoreCopies(this::snapshotsInUse, clock.now());
         } catch (IOException e) {
-            LOG.warn("the copied keys of {} were not deleted: {}", ports.cluster(), IoErrorText.describe(e));
+            LOG.warn(
+                    "the copied keys or snapshots of {} were not deleted: {}",
+                    ports.cluster(),
+                    IoErrorText.describe(e));
         }
     }
 
@@ -276,7 +281,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private Set<String> snapshotsInUse() {
         return context.open().get().stream()
                 .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
-                .map(Action.SendSnapshot::fileName)
+                .flatMap(send -> Stream.of(send.fileName(), Snapshot.toOriginalPath(send.fileName())))
                 .collect(Collectors.toSet());
     }
 

@@ -65,10 +65,18 @@ public final class SnapshotSource {
 
     /// Asks one member, and in the next turn another.
     Optional<Metrics> readMetrics(int turn) {
-        var endpoints = endpoints();
-        var endpoint = endpoints.get(Math.floorMod(turn, endpoints.size()));
-        return etcd.readVitals(endpoint, Set.of(Vitals.Part.METRICS), READ_TIMEOUT)
+        return etcd.readVitals(endpointInTurn(turn), Set.of(Vitals.Part.METRICS), READ_TIMEOUT)
                 .latest();
+    }
+
+    /// False also if the member does not tell, because the next turn asks another.
+    boolean requiresLogin(int turn) {
+        return etcd.readLoginRequired(endpointInTurn(turn), READ_TIMEOUT).orElse(false);
+    }
+
+    private Url endpointInTurn(int turn) {
+        var endpoints = endpoints();
+        return endpoints.get(Math.floorMod(turn, endpoints.size()));
     }
 
     Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {

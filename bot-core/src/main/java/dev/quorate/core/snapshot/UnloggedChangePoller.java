@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Notices the changes that no watch reports: those of users, roles and the cluster version. It compares a snapshot
+/// Notices the changes that no watch reports: those of users, roles and the cluster version, and `auth enable`.
+/// It compares a snapshot
 /// with the members' metrics, because etcd 3.4 lacks `AuthStatus`, and later ones put each such call into the raft log.
 final class UnloggedChangePoller {
     private static final Logger LOG = LoggerFactory.getLogger(UnloggedChangePoller.class);
@@ -26,13 +28,15 @@ final class UnloggedChangePoller {
     private static final Duration PAUSE_AFTER_SNAPSHOT = Duration.ofMinutes(15);
 
     private final IntFunction<Optional<Metrics>> metricsInTurn;
+    private final IntPredicate requiresLoginInTurn;
     private final Clock clock;
     private Duration waitUntil;
     private int polls;
     private Optional<String> outdatedName = Optional.empty();
 
-    UnloggedChangePoller(IntFunction<Optional<Metrics>> metricsInTurn, Clock clock) {
+    UnloggedChangePoller(IntFunction<Optional<Metrics>> metricsInTurn, IntPredicate requiresLoginInTurn, Clock clock) {
         this.metricsInTurn = metricsInTurn;
+        this.requiresLoginInTurn = requiresLoginInTurn;
         this.clock = clock;
         waitUntil = clock.elapsed().plus(POLL_INTERVAL);
     }
@@ -60,12 +64,16 @@ final class UnloggedChangePoller {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var authRevision = SnapshotInspector.readAuthRevision(file);
             var version = SnapshotInspector.readVersion(file);
-            var metrics = metricsInTurn.apply(polls++);
+            var turn = polls++;
+            var metrics = metricsInTurn.apply(turn);
             var authRevisionNow =
                     metrics.flatMap(read -> read.of(Metric.AUTH_REVISION)).orElse(0L);
             var minorNow =
                     metrics.flatMap(read -> read.of(Metric.CLUSTER_VERSION)).orElse(0L);
+            // `auth enable` does not raise the auth revision.
+            var mayLackLogin = SnapshotInspector.findAuthFlagOffset(file).isEmpty();
             return authRevisionNow > authRevision
+                    || (mayLackLogin && requiresLoginInTurn.test(turn))
                     || (minorNow > 0
                             && version.filter(then -> then.minor() != minorNow).isPresent());
         } catch (IOException e) {

@@ -139,11 +139,10 @@ final class DataCausesTest {
     }
 
     @Test
-    void a_whole_database_beside_a_damaged_log_is_saved_before_a_restore() {
+    void a_whole_database_beside_a_damaged_log_is_advised_before_an_older_snapshot() {
         var scene = Scene.of(1).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
         assertThat(new BrokenHost(scene, 1).where(host -> host.damaged = true).advice())
-                .containsExactly(
-                        "cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged", "restore cluster from a.db");
+                .containsExactly("recover cluster from 10.0.1.1", "restore cluster from a.db");
     }
 
     @Test

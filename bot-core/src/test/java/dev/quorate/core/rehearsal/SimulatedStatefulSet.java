@@ -209,22 +209,23 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
 
     @Override
     public synchronized WalResult readWal(Address host, String dataDirectory, Duration deadline) {
-        return readLog(host, () -> super.readWal(host, dataDirectory, deadline));
+        return readLog(host, dataDirectory, () -> super.readWal(host, dataDirectory, deadline));
     }
 
     @Override
     public synchronized WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
-        return readLog(host, () -> super.readWalInUse(host, dataDirectory, deadline));
+        return readLog(host, dataDirectory, () -> super.readWalInUse(host, dataDirectory, deadline));
     }
 
-    private WalResult readLog(Address host, Supplier<WalResult> reading) {
+    private WalResult readLog(Address host, String directory, Supplier<WalResult> reading) {
         if (!isVolumeInReach(host)) {
             return new WalResult.NotRead(host + ": no helper runs in the pod, so its files cannot be read.");
         }
         var replica = set.find(host).orElseThrow();
         var result = reading.get();
         if (result instanceof WalResult.Read(var end, var database, _)) {
-            var data = replica.host.data.orElseThrow();
+            var data =
+                    replica.host.dataIn(directory).or(() -> replica.host.data).orElseThrow();
             var readable = database.filter(_ -> !replica.damagedDatabases.contains(data));
             return replica.damagedLogs.contains(data)
                     ? new WalResult.Damaged(host + ": its write-ahead log is damaged.", readable, Optional.empty())

@@ -17,8 +17,9 @@ final class UnloggedChangePollerTest {
 
     private final SettableClock clock = new SettableClock(Instant.EPOCH);
     private String metrics = "";
+    private boolean requiresLogin;
     private final UnloggedChangePoller poller =
-            new UnloggedChangePoller(_ -> Metrics.parse(clock.now(), metrics), clock);
+            new UnloggedChangePoller(_ -> Metrics.parse(clock.now(), metrics), _ -> requiresLogin, clock);
 
     private OptionalInt countSecondsUntilNeed(String file, String version, int authRevision) {
         metrics = "etcd_server_proposals_committed_total 1\netcd_debugging_auth_revision " + authRevision
@@ -37,6 +38,12 @@ final class UnloggedChangePollerTest {
     void an_unchanged_cluster_and_a_member_that_is_starting_need_no_snapshot() {
         assertThat(countSecondsUntilNeed(OF_3_6, "3.6", 1)).isEmpty();
         assertThat(countSecondsUntilNeed(OF_3_6, "3.0", 0)).isEmpty();
+    }
+
+    @Test
+    void auth_enable_needs_a_snapshot_although_the_auth_revision_stays() {
+        requiresLogin = true;
+        assertThat(countSecondsUntilNeed(OF_3_6, "3.6", 1)).hasValue(60);
     }
 
     @Test

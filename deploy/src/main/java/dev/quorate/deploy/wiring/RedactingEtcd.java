@@ -1,5 +1,6 @@
 package dev.quorate.deploy.wiring;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
@@ -114,6 +115,16 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
             case CallOutcome.NotNow(var why) -> new CallOutcome.NotNow(redaction.redactLine(why));
             case CallOutcome.Unknown(var why) -> new CallOutcome.Unknown(redaction.redactLine(why));
         };
+    }
+
+    @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        return etcd.prepareRestore(snapshot, clients);
+    }
+
+    @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return etcd.readLoginRequired(endpoint, deadline);
     }
 
     @Override

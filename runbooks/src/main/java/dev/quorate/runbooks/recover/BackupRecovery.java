@@ -32,7 +32,7 @@ import java.util.Optional;
 /// A recovery whose source is a `member` directory that lies beside the data of its host. The plan moves it into place
 /// once all members are stopped, and then goes on as from any survivor.
 ///
-/// Only the database of a backup is read before that. So its ids are inferred, and the run compares them with its log.
+/// If its log is damaged, or has other ids than a member on this host would have, only its database is restored.
 record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Launcher place) {
     private static final String SLOT = "DIR";
 

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.DataTimes;
@@ -12,7 +13,6 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -30,8 +30,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
-/// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
+/// The recovery from a removed member, or from a member or a backup whose log is unusable. etcd starts from none of
+/// them, so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and
+/// stopped,
 /// for `add member`. Pods join at once.
 ///
 /// - `displaced`: the warnings about data that the stop steps set aside
@@ -82,13 +83,14 @@ record DatabaseRestorePlanner(
         var facts = chosen.place().facts();
         return new NewClusterSteps.RestoreSource(
                 "database",
-                Action.RestoreData.databaseAside(cluster.fileSuffix()),
+                Action.RestoreData.databaseAside(
+                        chosen.backup().map(AsideCopy::suffix).orElseGet(cluster::fileSuffix)),
                 facts.data()
                         .flatMap(HostView.DataDirectory::times)
                         .map(DataTimes::written)
                         .orElse(cluster.seen().at()),
                 revision(),
-                DiskSpace.databaseIn(facts.memberBytes()),
+                chosen.databaseBytes(),
                 true,
                 true);
     }
@@ -108,7 +110,7 @@ record DatabaseRestorePlanner(
         steps.addAll(newCluster.verifySteps(genesis));
         steps.addAll(joins);
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + chosenHost(),
+                "recover cluster " + ask.cluster() + " from " + chosen.nameInCommand(),
                 ask,
                 genesis.clusterId(),
                 newCluster.describeVersion(),
@@ -141,11 +143,16 @@ record DatabaseRestorePlanner(
         remarks.addAll(describeLoss());
         remarks.addAll(displaced);
         remarks.add(describeRole()
-                + ". etcd cannot start such a member alone, so I restore its database as a new one-member"
+                + ". etcd cannot start from that, so I restore its database as a new one-member"
                 + " cluster. Data of the v2 API is not restored.");
-        remarks.add(cluster.describeSurvivors());
+        if (!cluster.survivors().isEmpty()) {
+            remarks.add(cluster.describeSurvivors());
+        }
         remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
-        StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
+        StaleMajority.find(ask, cluster)
+                .filter(_ -> chosen.backup().isEmpty())
+                .map(StaleMajority::warning)
+                .ifPresent(remarks::add);
         remarks.addAll(newCluster.remarks(genesis));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         cluster.unreachedAddresses()
@@ -175,11 +182,18 @@ record DatabaseRestorePlanner(
     }
 
     private Remarks describeLoss() {
+        if (chosen.backup().isPresent()) {
+            var unread = "Writes that are only in the backup's write-ahead log (WAL) will be lost too.";
+            return new Remarks(
+                    List.of(BackupRecovery.describe(chosen, cluster.seen()), Remark.of(Remark.Kind.DATA_RISK, unread)));
+        }
         var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
         var kept = loss + "Its database is kept, and has at least revision " + revision() + ".";
         var log = UnappliedLogEntries.of(chosen);
         if (log.isEmpty()) {
-            var why = chosen.supervisor().running() ? "etcd is running there." : "I cannot read the WAL.";
+            var why = chosen.supervisor().running() && chosen.wasRemoved(cluster.seen())
+                    ? "etcd is running there."
+                    : "I cannot read the WAL.";
             var warning = "Writes that are only in the write-ahead log (WAL) of " + chosenHost()
                     + " will be lost too. I cannot count them, because " + why;
             return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
@@ -206,9 +220,12 @@ record DatabaseRestorePlanner(
     }
 
     private String describeRole() {
+        if (chosen.backup().isPresent()) {
+            return "The backup's write-ahead log is unreadable, or belongs to another member";
+        }
         return chosenHost()
                 + (chosen.wasRemoved(cluster.seen())
                         ? " has the data of a removed member"
-                        : " has the data of a learner whose write-ahead log is damaged");
+                        : " has a damaged write-ahead log");
     }
 }

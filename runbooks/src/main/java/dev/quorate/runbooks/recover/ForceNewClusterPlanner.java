@@ -2,15 +2,15 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
@@ -19,8 +19,10 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -50,6 +52,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private static final String COMPARE_TITLE = "Verify that no other host has newer data";
 
     Planned plan() {
+        if (chosen.wouldTurnLoginOff(cluster.seen())) {
+            return refuseWithoutLogin();
+        }
         if (!chosen.canStartAlone(cluster.seen())) {
             return new DatabaseRestorePlanner(
                             ask, cluster, refusals, chosen, new ForceNewClusterRemarks(this).warnOfDisplacedData())
@@ -74,6 +79,26 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                                 cluster.seen(), refusals, cluster.peerUrl(chosen.place()), withSnapshot, withJoins);
         return HostGuards.requireVersion(
                 knownVersion(), ClusterWithoutQuorum.machinesAmong(otherHosts()), refusals, cluster.seen(), planned);
+    }
+
+    /// The bot can turn the login on only in a file that it has. A snapshot is a database followed by its checksum.
+    private Refusal refuseWithoutLogin() {
+        var data = chosen.place().dataDirectory();
+        var database = ShellWords.quote(chosen.backup().map(AsideCopy::path).orElse(data + "/member") + "/snap/db");
+        var name = "recovered-" + chosen.dataExtent().orElseThrow().revision() + ".db";
+        return refusals.refuse(
+                RefusalCode.DATA_AT_RISK,
+                "That data on " + chosenHost()
+                        + " is from before `auth enable`, so anybody could read the recovered cluster.",
+                Remedy.of(new Cure.ByHand(
+                                "On " + chosenHost()
+                                        + ", make a snapshot of its database. etcd must not be running from it.",
+                                List.of("(umask 077; { cat " + database + "; openssl dgst -sha256 -binary " + database
+                                        + "; } > " + data + "/" + name + ")")))
+                        .thenByHand("Copy that file into "
+                                + cluster.seen().schedule().describeFolder(ask.cluster())
+                                + ", and ask `restore cluster from " + name
+                                + "`. That restore keeps authentication on."));
     }
 
     private List<Step> listSteps(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
@@ -103,10 +128,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var all = new ArrayList<>(otherHosts());
         all.addFirst(chosen.place());
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + chosenHost()
-                        + chosen.backup()
-                                .map(backup -> " " + BotCommand.BACKUP + " " + backup.word())
-                                .orElse(""),
+                "recover cluster " + ask.cluster() + " from " + chosen.nameInCommand(),
                 ask,
                 chosen.log().cluster(),
                 knownVersion().describe(),
@@ -124,7 +146,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     private Optional<Refusal> checkDiskSpace() {
         return ClusterWithoutQuorum.machinesAmong(otherHosts()).stream()
-                .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkSpace(databaseBytes()).stream())
+                .flatMap(place ->
+                        new HostGuards(refusals, cluster.seen(), place).checkSpace(chosen.databaseBytes()).stream())
                 .findFirst()
                 .or(() -> chosen.place()
                         .asHost()
@@ -132,16 +155,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                                 .checkSpaceForCopy(
                                         cluster.generation(),
                                         chosen.backup().isPresent()
-                                                ? databaseBytes() + DiskSpace.LOG_BYTES
+                                                ? chosen.databaseBytes() + DiskSpace.LOG_BYTES
                                                 : host.facts().memberBytes())));
-    }
-
-    /// The size of the chosen member's files without the two empty log segments. All others get this data.
-    private long databaseBytes() {
-        return chosen.backup()
-                .flatMap(AsideCopy::database)
-                .map(DatabaseEnd::bytes)
-                .orElseGet(() -> DiskSpace.databaseIn(chosen.place().facts().memberBytes()));
     }
 
     private List<Step> stopSteps() {
@@ -211,7 +226,12 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
         findBackupHostToDisable().ifPresent(host -> steps.addFirst(HostSteps.disableUnit(host, Risk.DISASTER)));
         var displacedSuffix = cluster.fileSuffix() + KeptCopies.DISPLACED;
-        if (chosen.backup().isPresent()) {
+        // The database of a backup is restored from where it is, so there is no log to compare.
+        var isBackupRestored = chosen.backup().isPresent() && !chosen.canStartAlone(cluster.seen());
+        if (isBackupRestored) {
+            steps.add(HostSteps.moveDataAside(chosen.place(), displacedSuffix, Risk.DISASTER));
+            chosen.place().asHost().ifPresent(host -> steps.addAll(HostSteps.changeOwner(host, Risk.DISASTER)));
+        } else if (chosen.backup().isPresent()) {
             steps.addAll(BackupRecovery.moveIntoPlace(chosen, displacedSuffix));
         } else {
             steps.addAll(volumes().verifySource(chosen));
@@ -223,7 +243,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         !one.isAcrossBreakFrom(chosen) && !displacedHosts().contains(one.place()))
                 .map(SurvivingMember::address)
                 .toList();
-        steps.addAll(compareSteps(rivals));
+        if (!isBackupRestored) {
+            steps.addAll(compareSteps(rivals));
+        }
         steps.addAll(spaceSteps());
         return steps;
     }

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.plan.Remark;
@@ -11,7 +12,7 @@ import java.util.Optional;
 
 /// What a restore means for logins: it brings back the snapshot's users and passwords. A snapshot that locks the bot
 /// out is not refused, because it may be the only copy of the data, and clients have logins of their own.
-record LoginAfterRestore(Snapshot snapshot) {
+record LoginAfterRestore(Snapshot snapshot, Clients clients) {
 
     boolean canBotLogIn() {
         return describeLockout().isEmpty();
@@ -19,13 +20,17 @@ record LoginAfterRestore(Snapshot snapshot) {
 
     /// For a restore by a plan or by hand.
     Optional<Remark> warning() {
-        var words = snapshot.login().equals(new SnapshotLogin.NotNeeded(true))
-                ? Optional.of("Authentication is disabled in this snapshot."
-                        + " After the restore, every client that can connect may read and write all keys,"
-                        + " until you set up the users and run `etcdctl auth enable`.")
-                : describeLockout()
-                        .map(why -> why + ". Clients also need the passwords from the time of the snapshot.");
-        return words.map(text -> Remark.of(Remark.Kind.WARNING, text));
+        if (snapshot.login() instanceof SnapshotLogin.NotNeeded(var isNeededNow)
+                && (isNeededNow || clients.mustLogIn())) {
+            return Optional.of(Remark.of(
+                    Remark.Kind.WARNING,
+                    "Authentication is off in this snapshot, so a copy with authentication on is restored."
+                            + " It has the snapshot's users, and my own user with the role root."
+                            + " Clients whose users or passwords are newer stay out until you add those again."));
+        }
+        return describeLockout()
+                .map(why -> why + ". Clients also need the passwords from the time of the snapshot.")
+                .map(text -> Remark.of(Remark.Kind.WARNING, text));
     }
 
     Remarks remarks() {

@@ -77,7 +77,7 @@ public final class RestoreCluster extends BuiltInRunbook {
         var standIn = seen.catalog().findByName(word).isPresent()
                 ? Optional.<RestoredMoment>empty()
                 : RestoredMoment.ofWord(word, seen);
-        var snapshot = standIn.map(RestoredMoment::file).or(() -> findSnapshot(seen, word));
+        var snapshot = standIn.map(RestoredMoment::file).or(() -> Survey.findFile(seen, word));
         if (snapshot.isEmpty()) {
             return RestorePoint.parse(word, seen.at())
                     .<Planned>map(point -> refuseUnknownMoment(seen, point, refusals))
@@ -106,7 +106,9 @@ public final class RestoreCluster extends BuiltInRunbook {
             var warnings = new Remarks.Builder();
             moment.map(RestoredMoment::remarks).ifPresent(warnings::addAll);
             warnings.addAll(new SnapshotWarnings(snapshot, cluster.seen(), moment).remarks());
-            new LoginAfterRestore(snapshot).warning().ifPresent(warnings::add);
+            new LoginAfterRestore(snapshot, cluster.seen().lineage().clients())
+                    .warning()
+                    .ifPresent(warnings::add);
             return hands.get()
                     .restoreCluster(
                             snapshot, cluster.voters(), ask.targets(LostHosts.HOSTS_PLACEHOLDER), warnings.build());
@@ -119,12 +121,6 @@ public final class RestoreCluster extends BuiltInRunbook {
         return refusal.isPresent()
                 ? refusal.get()
                 : new SnapshotRestorePlanner(ask, cluster, refusals, snapshot, moment).plan();
-    }
-
-    private static Optional<Snapshot> findSnapshot(ClusterState seen, String word) {
-        return word.equalsIgnoreCase("latest")
-                ? Survey.findLatestFile(seen)
-                : seen.catalog().findByName(word);
     }
 
     private static Refusal refuseUnknownMoment(ClusterState seen, RestorePoint point, RefusalFactory refusals) {

@@ -51,7 +51,7 @@ record SnapshotRestorePlanner(
                 snapshot.revision(),
                 snapshot.bytes(),
                 !snapshot.alarms().isEmpty(),
-                new LoginAfterRestore(snapshot).canBotLogIn());
+                new LoginAfterRestore(snapshot, cluster.seen().lineage().clients()).canBotLogIn());
         var replaced = servingCluster().map(now -> now.health().id());
         var newCluster = new NewClusterSteps(ask, cluster, founders(), source, replaced);
         return newCluster.plan(refusals, (genesis, joins) -> plan(newCluster, genesis, joins));
@@ -202,7 +202,7 @@ record SnapshotRestorePlanner(
                             + " when I planned this, and has revision " + snapshot.revision()
                             + SnapshotWarnings.describeKeyCount(snapshot) + ".");
         }
-        remarks.addAll(new LoginAfterRestore(snapshot).remarks());
+        remarks.addAll(new LoginAfterRestore(snapshot, cluster.seen().lineage().clients()).remarks());
         servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot, moment)));
         remarks.addAll(newCluster.remarks(genesis));
         if (newCluster.source().admitsBot()) {

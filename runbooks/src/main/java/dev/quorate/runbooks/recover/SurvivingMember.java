@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -17,6 +18,7 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import java.util.List;
@@ -55,6 +57,13 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
         return place.address();
     }
 
+    /// What follows `from` in the command that recovers from it.
+    String nameInCommand() {
+        return address()
+                + backup.map(aside -> " " + BotCommand.BACKUP + " " + aside.word())
+                        .orElse("");
+    }
+
     Supervisor supervisor() {
         return place.supervisor();
     }
@@ -79,6 +88,13 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
         return backup.isPresent()
                 ? backup.get().database()
                 : place.host().data().flatMap(HostView.DataDirectory::database);
+    }
+
+    /// The size of its files without the two empty log segments. All other members get this data.
+    long databaseBytes() {
+        return backup.flatMap(AsideCopy::database)
+                .map(DatabaseEnd::bytes)
+                .orElseGet(() -> DiskSpace.databaseIn(place.facts().memberBytes()));
     }
 
     /// Whether its log is known to reach as far as its database. That of a member that answers does.
@@ -121,11 +137,25 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
                         .equals(Optional.of(StartSafety.Defect.REMOVED));
     }
 
-    /// A learner can once its log has an entry that promotes it, and nothing can be appended to a damaged log.
+    /// etcd starts neither from a damaged log, nor as a member that was removed.
     boolean canStartAlone(ClusterState seen) {
-        var isDamaged =
-                place.host().data().filter(HostView.DataDirectory::damaged).isPresent();
-        return backup.isPresent() || (!wasRemoved(seen) && !(isLearner(seen) && isDamaged));
+        return backup.isPresent()
+                ? !backup.get().lacksLogOf(log)
+                : !wasRemoved(seen)
+                        && place.host()
+                                .data()
+                                .filter(HostView.DataDirectory::damaged)
+                                .isEmpty();
+    }
+
+    /// Whether its data is from before `auth enable`. A member with the newest data shows the present state instead.
+    boolean wouldTurnLoginOff(ClusterState seen) {
+        return seen.lineage().clients().mustLogIn()
+                && database().filter(DatabaseEnd::lacksLogin).isPresent()
+                && (backup.isPresent()
+                        || dataExtent()
+                                .filter(own -> own.atMost() < seen.lineage().reached())
+                                .isPresent());
     }
 
     /// A clause that says which data the host has, and whether its etcd is running.

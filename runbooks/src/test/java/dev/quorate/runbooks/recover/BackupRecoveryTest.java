@@ -3,17 +3,24 @@ package dev.quorate.runbooks.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.WalResult;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `recover cluster from X backup DIR` on hosts. The backup has ten writes that the only survivor lacks.
 class BackupRecoveryTest {
@@ -53,6 +60,70 @@ class BackupRecoveryTest {
         assertThat(bot.awaits(RunState.DONE).text()).contains("3 of 3 members up");
         assertThat(bot.cluster.writesOn(1)).containsAll(writes);
         Golden.matches("recover-backup", PlanText.of(bot.newestRun().plan()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"damaged", "missing", "foreign"})
+    void a_backup_with_an_unusable_wal_is_restored_from_its_database(String fault) throws InterruptedException {
+        var writes = setNewestDataAside(SUFFIX);
+        var stranger = new HostView.WalIdentity(new MemberId(7), new ClusterId(7));
+        bot.interceptor.faultyLog = "10.0.1.2:/var/lib/etcd2/member." + SUFFIX;
+        bot.interceptor.logFault = read -> switch (fault) {
+            case "damaged" -> new WalResult.Damaged("a checksum is wrong", read.database(), read.v2());
+            case "missing" -> new WalResult.NotRead("it has no log");
+            default -> new WalResult.Read(read.end(), read.database().map(one -> one.ownedBy(stranger)), read.v2());
+        };
+
+        bot.runs(ASK);
+
+        bot.awaits(RunState.DONE);
+        assertThat(bot.newestRun().plan().actions(Action.RestoreData.class))
+                .map(Action.RestoreData::snapshotName)
+                .containsExactly("member." + SUFFIX + "/snap/db");
+        assertThat(bot.cluster.writesOn(2)).containsAll(writes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_survivor_with_a_damaged_wal_is_restored_from_its_database(boolean isRunning) throws InterruptedException {
+        bot.cluster.write();
+        bot.answer("alice", "health");
+        var writes = bot.cluster.writesOn(1);
+        IntStream.of(2, 3).forEach(bot.cluster::wipeMemberData);
+        if (!isRunning) {
+            bot.cluster.kill(1);
+        }
+        bot.interceptor.faultyLog = "10.0.1.1:/var/lib/etcd2";
+        bot.interceptor.before("RestoreData", () -> bot.interceptor.faultyLog = "");
+        assertThat(bot.answer("alice", "diagnose")).contains("recover cluster from 10.0.1.1");
+
+        bot.runs("recover cluster from 10.0.1.1");
+
+        bot.awaits(RunState.DONE);
+        assertThat(bot.newestRun().plan().actions(Action.RestoreData.class)).hasSize(1);
+        assertThat(bot.cluster.writesOn(1)).containsAll(writes);
+    }
+
+    @Test
+    void a_backup_from_before_auth_enable_is_refused_with_the_way_that_keeps_the_login() throws InterruptedException {
+        bot.interceptor.loginRequired = Optional.of(true);
+        bot.interceptor.backupsLackLogin = true;
+        setNewestDataAside(SUFFIX);
+
+        assertThat(bot.refusal("alice", ASK + " because I say so"))
+                .contains("from before `auth enable`", "restore cluster from recovered-");
+        assertThat(bot.answer("alice", "diagnose")).contains("restore cluster from recovered-");
+    }
+
+    @Test
+    void a_backup_of_a_cluster_that_never_had_a_login_is_recovered() throws InterruptedException {
+        bot.interceptor.loginRequired = Optional.of(false);
+        bot.interceptor.backupsLackLogin = true;
+        setNewestDataAside(SUFFIX);
+
+        bot.runs(ASK);
+
+        bot.awaits(RunState.DONE);
     }
 
     @Test

@@ -3,10 +3,16 @@ package dev.quorate.runbooks.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,8 +67,43 @@ class LoginAfterRestoreTest {
     }
 
     @Test
-    void the_card_warns_of_a_cluster_that_will_be_open() throws InterruptedException {
-        assertThat(card(new SnapshotLogin.NotNeeded(true))).contains("Authentication is disabled", "Compare the data");
+    void a_snapshot_from_before_auth_enable_is_restored_from_a_copy_with_the_login() throws InterruptedException {
+        assertThat(card(new SnapshotLogin.NotNeeded(true)))
+                .contains("a copy with authentication on", "Compare the data");
+        assertThat(sentFiles()).hasSize(5).allMatch(path -> path.contains(Snapshot.RESTORE_COPY_PREFIX));
+    }
+
+    @Test
+    void the_login_is_remembered_when_the_disks_die_and_the_bot_restarts() throws InterruptedException {
+        bot.interceptor.snapshotLogin = new SnapshotLogin.NotNeeded(false);
+        bot.interceptor.loginRequired = Optional.of(true);
+        bot.answer("alice", "health");
+        bot.interceptor.loginRequired = Optional.of(false);
+        IntStream.rangeClosed(1, 5).forEach(bot.cluster::wipeMemberData);
+        bot.dieAndReturn();
+
+        bot.runs(RESTORE);
+
+        bot.awaits(RunState.DONE);
+        assertThat(sentFiles()).hasSize(5).allMatch(path -> path.contains(Snapshot.RESTORE_COPY_PREFIX));
+    }
+
+    @Test
+    void a_login_that_people_have_turned_off_stays_off() throws InterruptedException {
+        bot.interceptor.loginRequired = Optional.of(true);
+        bot.answer("alice", "health");
+        bot.interceptor.loginRequired = Optional.of(false);
+
+        assertThat(card(new SnapshotLogin.NotNeeded(false))).doesNotContain("Authentication");
+        assertThat(sentFiles()).hasSize(5).noneMatch(path -> path.contains(Snapshot.RESTORE_COPY_PREFIX));
+    }
+
+    private List<String> sentFiles() {
+        return bot.newestRun()
+                .plan()
+                .actions(Action.SendSnapshot.class)
+                .map(Action.SendSnapshot::fileName)
+                .toList();
     }
 
     @Test

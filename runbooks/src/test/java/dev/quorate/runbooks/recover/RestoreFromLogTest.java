@@ -202,7 +202,7 @@ class RestoreFromLogTest {
     @Test
     void the_advice_goes_back_first_if_the_keys_of_kubernetes_were_wiped() {
         var seen = wiped(WIPE).snapshot(counted(replayed(1000, 3), 100), BASE).state();
-        var withClients = seen.with(seen.lineage().with(new Clients(true, List.of(), false)));
+        var withClients = seen.with(seen.lineage().with(new Clients(true, List.of(), false, false)));
 
         assertThat(Survey.of(withClients).findRestore())
                 .map(RestoreReach::revision)

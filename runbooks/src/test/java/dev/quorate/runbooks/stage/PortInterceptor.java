@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -87,6 +89,14 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public volatile Interference beforeReading = () -> {};
 
     /// What every snapshot says about the bot's login.
+    /// `logFault` changes what is read of the log in `HOST:DIRECTORY`.
+    public volatile String faultyLog = "";
+
+    public volatile Function<WalResult.Read, WalResult> logFault =
+            read -> new WalResult.Damaged("a checksum is wrong", read.database(), read.v2());
+    public volatile boolean backupsLackLogin;
+    public volatile Optional<Boolean> loginRequired = Optional.empty();
+    public volatile Optional<Clients> protectedClients = Optional.empty();
     public volatile SnapshotLogin snapshotLogin = new SnapshotLogin.Unknown();
 
     /// Which of the members that answer turn the bot away.
@@ -203,6 +213,18 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) {
+        protectedClients = Optional.of(clients);
+        var copy = snapshot.path().replaceFirst("[^/]+$", Snapshot.RESTORE_COPY_PREFIX + "1/$0");
+        return clients.mustLogIn() ? snapshot.copiedTo(copy, snapshot.sha256()) : snapshot;
+    }
+
+    @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return loginRequired;
+    }
+
+    @Override
     public boolean isIntact(Snapshot snapshot) {
         snapshotsRead.incrementAndGet();
         return snapshotsIntact;
@@ -277,7 +299,13 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
         return failsToReadWal
                 ? new WalResult.NotRead("timed out")
-                : withWholeness(cluster.readWal(host, dataDirectory, deadline));
+                : withFaults(host, dataDirectory, withWholeness(cluster.readWal(host, dataDirectory, deadline)));
+    }
+
+    private WalResult withFaults(Address host, String directory, WalResult result) {
+        return result instanceof WalResult.Read read && faultyLog.equals(host + ":" + directory)
+                ? logFault.apply(read)
+                : result;
     }
 
     private WalResult withWholeness(WalResult read) {
@@ -289,12 +317,13 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
         meddle(beforeReading);
-        return withWholeness(cluster.readWalInUse(host, dataDirectory, deadline));
+        return withFaults(host, dataDirectory, withWholeness(cluster.readWalInUse(host, dataDirectory, deadline)));
     }
 
     @Override
     public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return cluster.readSetAsideDatabase(host, directory, deadline)
+                .map(found -> found.lackingLogin(backupsLackLogin))
                 .map(found -> directory.endsWith(KeptCopies.LONE) ? setAside.orElse(found) : found);
     }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /// What cards and outages say of Patroni and Kubernetes. The story `patroni-restore` checks that it comes true.
 final class ClientImpactTest {
-    private static final PatroniScope MAIN = new PatroniScope("main", PatroniMode.DEMOTES, 10, 30);
-    private static final PatroniScope SAFE = new PatroniScope("safe", PatroniMode.FAILSAFE, 10, 30);
+    private static final PatroniScope MAIN = new PatroniScope("main", PatroniMode.DEMOTES, 10, 30, "");
+    private static final PatroniScope SAFE = new PatroniScope("safe", PatroniMode.FAILSAFE, 10, 30, "");
     private static final String READ_ONLY = "PostgreSQL (`main`) turns read-only after about 10 to 30 s";
     private static final String PAUSE_FIRST = "run `patronictl pause --wait` first, per scope and Citus group";
 
@@ -73,7 +73,7 @@ final class ClientImpactTest {
         bot.cluster().databases().servePatroni(SAFE);
         assertThat(ask(restore)).contains("(`safe`) stays writable", "before 4.1.3", PAUSE_FIRST);
 
-        bot.cluster().databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30));
+        bot.cluster().databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30, ""));
         assertThat(ask(restore))
                 .contains("keeps its primary", "can end a pause")
                 .doesNotContain(PAUSE_FIRST);
@@ -100,7 +100,7 @@ final class ClientImpactTest {
             var plan = lone.plan("restart members because it is time");
             assertThat(String.join(" ", lone.newestRun().plan().remarks())).contains(PAUSE_FIRST, "patronictl resume");
 
-            lone.cluster.databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30));
+            lone.cluster.databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30, ""));
             lone.approve(plan);
             lone.awaits(RunState.DONE);
         }
@@ -116,6 +116,24 @@ final class ClientImpactTest {
 
         assertThat(bot.message().text()).contains(READ_ONLY, "Kubernetes: Running pods go on");
         assertThat(ask("diagnose")).contains(READ_ONLY);
+    }
+
+    @Test
+    void a_restore_is_prepared_for_the_last_leader_that_was_seen_before_a_restart() throws InterruptedException {
+        var moved = new PatroniScope("main", PatroniMode.DEMOTES, 10, 30, "node2");
+        try (var lone = new TestBot(1)) {
+            lone.interceptor.showVitals();
+            lone.cluster.databases().servePatroni(moved, SAFE);
+            lone.runs("save snapshot");
+            lone.outcome();
+            lone.cluster.wipeMemberData(1);
+            lone.dieAndReturn();
+
+            lone.plan("restore cluster from latest because the disk is dead");
+
+            assertThat(lone.interceptor.protectedClients.orElseThrow().patroni())
+                    .containsExactly(moved, SAFE);
+        }
     }
 
     @Test

@@ -149,6 +149,11 @@ public final class AuthTokens {
         return tokens.values().stream().anyMatch(token -> token.value().isPresent());
     }
 
+    /// etcd still takes a token after its authentication was turned off, so a kept one would pass for a proof.
+    public void forgetTokens() {
+        tokens.values().removeIf(token -> token.value().isPresent());
+    }
+
     public boolean hasLogin() {
         return login.isPresent();
     }

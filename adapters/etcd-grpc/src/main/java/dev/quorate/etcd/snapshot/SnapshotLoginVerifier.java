@@ -58,10 +58,7 @@ public final class SnapshotLoginVerifier {
     }
 
     private List<Snapshot> checkLogins(List<Snapshot> newestFirst, boolean hasToken) {
-        var user = access.login()
-                .map(EtcdAccess.Login::user)
-                .or(() -> BotCertificateFiles.readCommonName(access))
-                .orElse("");
+        var user = findUser(access).orElse("");
         var password = access.login().map(login -> login.password().get());
         evictAllBut(newestFirst, user, password.map(Fingerprint::sha256).orElse(""));
         roundsLeft = MAX_BCRYPT_ROUNDS;
@@ -74,6 +71,10 @@ public final class SnapshotLoginVerifier {
                         .map(auth -> snapshot.with(checkLogin(auth, user, password, neededNow)))
                         .orElse(snapshot))
                 .toList();
+    }
+
+    static Optional<String> findUser(EtcdAccess access) {
+        return access.login().map(EtcdAccess.Login::user).or(() -> BotCertificateFiles.readCommonName(access));
     }
 
     private void evictAllBut(List<Snapshot> snapshots, String user, String passwordDigest) {

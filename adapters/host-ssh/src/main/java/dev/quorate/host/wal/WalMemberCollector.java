@@ -1,6 +1,8 @@
 package dev.quorate.host.wal;
 
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
@@ -22,7 +24,7 @@ final class WalMemberCollector {
     private final List<ConfChange> changes = new ArrayList<>();
     private long snapshotIndex;
     private long firstIndex = Long.MAX_VALUE;
-    private MemberId ownId = MemberId.NOBODY;
+    private WalIdentity owner = new WalIdentity(MemberId.NOBODY, new ClusterId(0));
 
     /// Takes a line of log-end.sh. A snapshot has each member's JSON as a string within its own JSON.
     void acceptLine(String line) {
@@ -36,10 +38,12 @@ final class WalMemberCollector {
         }
     }
 
-    /// `Metadata{NodeID=1}`, `raftpb.Entry{Type=1, Index=3, Data=4}`.
+    /// `Metadata{NodeID=1, ClusterID=2}`, `raftpb.Entry{Type=1, Index=3, Data=4}`.
     void accept(WalRecordReader.Intact record) {
         if (record.type() == WalEnd.METADATA) {
-            ownId = new MemberId(record.data().number(1));
+            owner = new WalIdentity(
+                    new MemberId(record.data().number(1)),
+                    new ClusterId(record.data().number(2)));
         } else if (record.type() == WalEnd.ENTRY) {
             var entry = record.data();
             var index = entry.number(3);
@@ -63,9 +67,9 @@ final class WalMemberCollector {
         return firstIndex <= snapshotIndex + 1;
     }
 
-    /// The member whose log it is.
-    MemberId ownId() {
-        return ownId;
+    /// Whose log it is.
+    WalIdentity owner() {
+        return owner;
     }
 
     StoredMembership toMembership(DatabaseEnd database) {

@@ -59,10 +59,10 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     /// Returns the tail only if the end of the log was found.
     Optional<WalCommitBuilder> commitBuilder() {
         var isLearner = database()
-                .filter(stored -> stored.learners().contains(members.ownId()))
+                .filter(stored -> stored.learners().contains(members.owner().member()))
                 .isPresent();
         return walEnd().flatMap(_ -> commitBuilder)
-                .map(found -> isLearner ? found.withPromotion(members.ownId()) : found);
+                .map(found -> isLearner ? found.withPromotion(members.owner().member()) : found);
     }
 
     private Optional<LogEnd> walEnd() {
@@ -117,6 +117,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
         return database.map(stored -> walEnd().map(end -> stored.logged(entries.findLast(stored.index()))
+                        .ownedBy(members.owner())
                         .reproducible(canRebuildDatabase(stored))
                         .withMembers(members.toMembership(stored).membersAtCommit(end.commit())))
                 .orElse(stored));

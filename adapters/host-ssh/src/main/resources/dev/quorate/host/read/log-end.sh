@@ -6,6 +6,7 @@
 # With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
 # With `replayed` as INDEX or 0 as COUNT, it sends those that the next start reads: all since the newest snapshot.
+# DIRECTORY may also be a backup, member.SUFFIX. COUNT is then always 0.
 # For a stopped member on a host, a line `stamp HASH` follows `begun`. If that is the fifth argument, nothing else does.
 # Exit 3: no.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
@@ -15,11 +16,15 @@ directory=$1 count=$2 use=$3 index=${4:-} known=${5:-}
 no() { echo "$1" >&2; exit 3; }
 echo begun
 
-set -- "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal
+member=$directory/member
+case ${directory##*/} in member.*)
+  [ -d "$member" ] || member=$directory count=0 QUORATE_WAL=${QUORATE_WAL:+$QUORATE_WAL.${directory##*/member.}} ;;
+esac
+set -- "${QUORATE_WAL:-$member/wal}"/????????????????-????????????????.wal
 [ -f "$1" ] || no "$directory has no write-ahead log in member/wal"
 first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
 if [ "$index" = replayed ] || [ "$count" = 0 ]; then
-  for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
+  for snapshot in "$member"/snap/????????????????-????????????????.snap; do :; done
   while [ -f "$snapshot" ] && [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$(first_index "${snapshot%.snap}")" ]; do shift; done
   count=$#
 elif [ -n "$index" ]; then
@@ -49,7 +54,7 @@ done
 
 # Each write sets a file's change time, and no program can set it back. Whole seconds would be too coarse for that.
 if [ "$use" = stopped ] && [ -z "${QUORATE_IN_POD:-}" ] && read -r boot </proc/sys/kernel/random/boot_id &&
-  files=$(stat -L -c '%n %d %i %s %z' -- "${1%/*}"/*.wal "$directory"/member/snap/* 2>/dev/null); then
+  files=$(stat -L -c '%n %d %i %s %z' -- "${1%/*}"/*.wal "$member"/snap/* 2>/dev/null); then
   case $files in *.000000000*) ;; *)
     stamp=$(printf %s "$boot $files" | sha256sum)
     echo "stamp ${stamp%% *}"
@@ -58,7 +63,7 @@ if [ "$use" = stopped ] && [ -z "${QUORATE_IN_POD:-}" ] && read -r boot </proc/s
 fi
 
 # The database may have gigabytes, and the caller needs a few pages. A line `OFFSET LENGTH` on stdin gives a line of base64.
-database=$directory/member/snap/db
+database=$member/snap/db
 if [ -f "$database" ] && [ -z "$index" ]; then
   echo "database $(stat -L -c %s -- "$database")"
   while read -r offset length; do
@@ -68,7 +73,7 @@ if [ -f "$database" ] && [ -z "$index" ]; then
 fi
 
 for log; do echo "file ${log##*/} $(stat -L -c %s -- "$log")"; done
-for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
+for snapshot in "$member"/snap/????????????????-????????????????.snap; do :; done
 if [ -f "$snapshot" ]; then
   echo "snapshot $(first_index "${snapshot%.snap}")"
   # The keys of the v2 API are in the same file, and stay on the host. A quote within one of them is escaped.

@@ -73,7 +73,8 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                 new FolderAdvice(seen(), folders).askOrElse(new RebuildAdvice(survey, false).advise(otherwise));
             case WayOut.AskAboutBackup(var backup, var otherwise) -> askAboutBackup(backup, otherwise);
             case WayOut.RestoreAgain(var same, var own) -> adviseRestoreAgain(same, own);
-            case WayOut.NothingLeft _ -> join(adviseSalvage(), adviseOwnBackup());
+            case WayOut.NothingLeft _ ->
+                adviseRestoreOfDatabase().map(List::of).orElseGet(() -> join(adviseSalvage(), adviseOwnBackup()));
         };
     }
 
@@ -88,15 +89,35 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                         commands().recover(member.host())));
             case Location.Backup(var aside) ->
                 adviseBackup(aside, rebuild.source().history());
-            case Location.Restore(var reach) ->
-                join(
-                        adviseSalvage(),
-                        List.of(RebuildCommands.offer(
-                                describeRestore(reach), commands().restore(reach))));
+            case Location.Restore(var reach) -> adviseRestore(reach);
             case Location.Serving _, Location.Folder _ ->
                 throw new IllegalArgumentException(
                         "no plan starts from " + rebuild.source().location());
         };
+    }
+
+    private List<Cure> adviseRestore(RestoreReach reach) {
+        var restore = commands().restore(reach);
+        var instead = new Cure.Command(
+                "If that fails, restore " + reach.describe() + " instead, which loses more writes.",
+                restore,
+                Cure.Turn.INSTEAD);
+        return adviseRestoreOfDatabase()
+                .map(recovery -> List.of(recovery, instead))
+                .orElseGet(
+                        () -> join(adviseSalvage(), List.of(RebuildCommands.offer(describeRestore(reach), restore))));
+    }
+
+    /// A recovery restores the database beside a log that the bot itself has found damaged.
+    private Optional<Cure> adviseRestoreOfDatabase() {
+        return survey.findDatabaseToSalvage()
+                .filter(host -> !isServing()
+                        && survey.bestMember().isEmpty()
+                        && seen().data(host).orElseThrow().damaged())
+                .map(host -> RebuildCommands.offer(
+                        "Rebuild the cluster from the database on " + host + ", which is newer than any snapshot."
+                                + " Writes that are only in its damaged write-ahead log will be lost.",
+                        commands().recover(host)));
     }
 
     private String describeRecovery(Address host, Candidate source) {

@@ -143,7 +143,8 @@ record StartQuotaCheck(ObservedHost host) {
         var seen = host.seen();
         if (start.pending().snapshot().isPresent()) {
             return seen.snapshots().stream()
-                    .filter(snapshot -> start.pending().snapshot().get().equals(snapshot.path()))
+                    .filter(snapshot ->
+                            snapshot.isSourceOf(start.pending().snapshot().get()))
                     .map(snapshot -> new Database(snapshot.bytes(), snapshot.alarms()))
                     .findFirst();
         }

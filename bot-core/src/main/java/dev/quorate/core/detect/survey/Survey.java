@@ -77,6 +77,13 @@ public final class Survey {
                 .or(seen::snapshot);
     }
 
+    /// The snapshot that a restore means by this name, or by `latest`.
+    public static Optional<Snapshot> findFile(ClusterState seen, String word) {
+        return word.equalsIgnoreCase("latest")
+                ? findLatestFile(seen)
+                : seen.catalog().findByName(word);
+    }
+
     public ClusterState seen() {
         return seen;
     }
@@ -251,7 +258,7 @@ public final class Survey {
                         .anyMatch(rival -> rival.copy().orElseThrow().mayBeAheadOf(known));
     }
 
-    /// The log of a backup is not read, so any damaged log may turn out to be longer.
+    /// The log of a backup is not compared, so any damaged log may turn out to be longer.
     private List<Candidate> listObstacles(Candidate source, List<Candidate> among) {
         var isBackup = source.location() instanceof Location.Backup;
         return among.stream()

@@ -1,5 +1,6 @@
 package dev.quorate.core.observe.access;
 
+import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
@@ -89,6 +90,16 @@ public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements 
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, names.urlToDial(via), still, transfer);
+    }
+
+    @Override
+    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
+        return etcd.prepareRestore(snapshot, clients);
+    }
+
+    @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return etcd.readLoginRequired(names.urlToDial(endpoint), deadline);
     }
 
     @Override

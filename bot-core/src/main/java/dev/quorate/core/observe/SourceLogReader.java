@@ -1,0 +1,55 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.WalResult;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Reads the write-ahead logs that a recovery may start from, and that an observation leaves out: those of a backup
+/// and of members that run. Otherwise their damage would show only after the plan has stopped all members.
+public record SourceLogReader(HostReader hosts) {
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    /// `word` names the backup as a command does.
+    public ClusterState addLogOfBackup(String word, ClusterState seen) {
+        return seen.beside(seen.aside().stream()
+                .map(copy -> copy.word().equalsIgnoreCase(word) ? copy.withLog(readOwner(copy)) : copy)
+                .toList());
+    }
+
+    private Optional<HostView.WalIdentity> readOwner(AsideCopy copy) {
+        return hosts.readWalInUse(copy.host(), copy.path(), DEADLINE) instanceof WalResult.Read read
+                ? read.database().flatMap(DatabaseEnd::owner)
+                : Optional.empty();
+    }
+
+    /// Only without a quorum, when nothing is added to the logs.
+    public ClusterState markDamagedLiveLogs(ClusterState seen) throws InterruptedException {
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return seen;
+        }
+        var marked = seen;
+        for (var view : BatchRunner.mapThrottled(seen.hosts(), this::markIfDamaged)) {
+            marked = marked.with(view);
+        }
+        return marked;
+    }
+
+    /// A vote that is just being written can look like damage, so a second reading must agree.
+    private HostView markIfDamaged(HostView view) {
+        var data = view.data().filter(found -> found.wal().isPresent()).orElse(null);
+        return data != null
+                        && view.supervisor().filter(Supervisor::running).isPresent()
+                        && hosts.readWalInUse(view.address(), data.path(), DEADLINE) instanceof WalResult.Damaged
+                        && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
+                                instanceof WalResult.Damaged damaged
+                ? StoppedWalReader.withData(view, data.damaged(damaged.database()))
+                : view;
+    }
+}
