@@ -23,9 +23,12 @@ public record SourceLogReader(HostReader hosts) {
                 .toList());
     }
 
+    /// Damage can pass for a torn end, so a log must also reach as far as its database.
     private Optional<HostView.WalIdentity> readOwner(AsideCopy copy) {
         return hosts.readWalInUse(copy.host(), copy.path(), DEADLINE) instanceof WalResult.Read read
-                ? read.database().flatMap(DatabaseEnd::owner)
+                ? read.database()
+                        .filter(stored -> stored.index() <= read.end().index())
+                        .flatMap(DatabaseEnd::owner)
                 : Optional.empty();
     }
 

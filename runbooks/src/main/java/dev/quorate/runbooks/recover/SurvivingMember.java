@@ -18,9 +18,11 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
+import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -31,6 +33,8 @@ import java.util.function.BiPredicate;
 /// - `copy`: read from its files, or reported by a member that answers
 /// - `backup`: the directory that has this data, if a plan must first move it into place
 record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> copy, Optional<AsideCopy> backup) {
+    /// As many as the filler writes that the bot sends at once.
+    private static final int MAX_SKIPPED_WRITES = 32;
 
     /// A pod whose volume is unread counts, unless its etcd has found that empty. Its member is then NOBODY, and
     /// `expected` stands for its cluster.
@@ -142,10 +146,23 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
         return backup.isPresent()
                 ? !backup.get().lacksLogOf(log)
                 : !wasRemoved(seen)
+                        && !hasTooShortLog(seen)
                         && place.host()
                                 .data()
                                 .filter(HostView.DataDirectory::damaged)
                                 .isEmpty();
+    }
+
+    /// After a lone start, etcd skips as many writes as its database was ahead of its log. The bot makes up for a few,
+    /// but some releases then never start again.
+    private boolean hasTooShortLog(ClusterState seen) {
+        var isRuined = StartingVersion.on(address(), seen)
+                .release()
+                .filter(VersionEffect.LONE_START_RUINS_LOG::in)
+                .isPresent();
+        return walEnd().flatMap(end -> database().map(stored -> stored.index() - end.index()))
+                .filter(missing -> missing > (isRuined ? 0 : MAX_SKIPPED_WRITES))
+                .isPresent();
     }
 
     /// Whether its data is from before `auth enable`. A member with the newest data shows the present state instead.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.WalResult;
@@ -63,13 +64,14 @@ class BackupRecoveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"damaged", "missing", "foreign"})
+    @ValueSource(strings = {"damaged", "missing", "short", "foreign"})
     void a_backup_with_an_unusable_wal_is_restored_from_its_database(String fault) throws InterruptedException {
         var writes = setNewestDataAside(SUFFIX);
         var stranger = new HostView.WalIdentity(new MemberId(7), new ClusterId(7));
         bot.interceptor.faultyLog = "10.0.1.2:/var/lib/etcd2/member." + SUFFIX;
         bot.interceptor.logFault = read -> switch (fault) {
             case "damaged" -> new WalResult.Damaged("a checksum is wrong", read.database(), read.v2());
+            case "short" -> new WalResult.Read(new LogEnd(1, 1, 1, 1, true), read.database(), read.v2());
             case "missing" -> new WalResult.NotRead("it has no log");
             default -> new WalResult.Read(read.end(), read.database().map(one -> one.ownedBy(stranger)), read.v2());
         };

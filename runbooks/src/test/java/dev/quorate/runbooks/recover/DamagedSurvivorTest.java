@@ -38,9 +38,9 @@ class DamagedSurvivorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.7.3, 30, true", "3.6.16, 30, true", "3.7.4, 30, false", "3.7.3, 40, false"})
-    void a_log_that_ends_before_the_database_is_a_warning_where_the_start_would_ruin_it(
-            String version, long logEnd, boolean warns) {
+    @CsvSource({"3.7.3, 30, true", "3.6.16, 30, true", "3.7.4, 30, false", "3.7.4, 7, true", "3.7.3, 40, false"})
+    void a_log_that_ends_before_the_database_is_not_started_where_that_would_fail(
+            String version, long logEnd, boolean isRestored) {
         var scene = new SceneFactory(SceneFactory.OLD.flavor(), "http", version)
                 .loneSurvivor(3)
                 .host(1, host -> {
@@ -52,6 +52,6 @@ class DamagedSurvivorTest {
 
         var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();
 
-        assertThat(String.join(" ", plan.remarks()).contains("etcd#22688")).isEqualTo(warns);
+        assertThat(plan.makesItAnew()).isEqualTo(isRestored);
     }
 }
