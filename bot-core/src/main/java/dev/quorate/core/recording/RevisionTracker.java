@@ -191,6 +191,15 @@ public final class RevisionTracker {
         return !rejoined.isEmpty();
     }
 
+    /// Notes the machines at the end of a run, because a new member may fail before its host is read again.
+    public synchronized void noteMachines(ClusterState seen) {
+        var known = marks.readTrail(seen.name());
+        var found = known.withMachinesIn(seen);
+        if (!found.equals(known)) {
+            var _ = marks.saveTrail(seen.name(), found);
+        }
+    }
+
     /// Ends the stop that a plan owes on this host, because the bot stops etcd only on a machine that it knows.
     public synchronized void forgetMachine(ClusterName cluster, Address host) {
         var _ = marks.saveTrail(cluster, marks.readTrail(cluster).withoutMachine(host));

@@ -112,12 +112,10 @@ record StoredTrail(
         return new StoredTrail(folders, gap, newIds, known, rejoined);
     }
 
-    /// Notes the folder and the machine of each member that serves, and forgets the hosts that are no longer observed.
+    /// Notes the folder and the machine of each member that serves, and forgets the folders of other hosts.
     StoredTrail withHostsIn(ClusterState seen) {
         var known = new HashMap<>(folders);
         known.keySet().retainAll(seen.addresses());
-        var running = new HashMap<>(machines);
-        running.keySet().retainAll(seen.addresses());
         for (var host : seen.addresses()) {
             seen.data(host)
                     .filter(data -> data.wal().isPresent() && seen.isServingAt(host))
@@ -126,10 +124,18 @@ record StoredTrail(
                     .filter(_ -> seen.isServingAt(host))
                     .flatMap(PodFacts::findDataPlace)
                     .ifPresent(place -> known.put(host, place));
-            if (seen.isServingAt(host) && seen.health() instanceof ClusterHealth.Clear) {
-                seen.host(host).flatMap(DataTrail.Machine::of).ifPresent(machine -> running.put(host, machine));
+        }
+        return new StoredTrail(known, gap, newIds, machines, rejoined).withMachinesIn(seen);
+    }
+
+    /// It forgets no machine, because an observation may leave out the very host that is expected back.
+    StoredTrail withMachinesIn(ClusterState seen) {
+        var known = new HashMap<>(machines);
+        for (var host : seen.hosts()) {
+            if (seen.isServingAt(host.address()) && seen.health() instanceof ClusterHealth.Clear) {
+                DataTrail.Machine.of(host).ifPresent(machine -> known.put(host.address(), machine));
             }
         }
-        return new StoredTrail(known, gap, newIds, running, rejoined);
+        return new StoredTrail(folders, gap, newIds, known, rejoined);
     }
 }

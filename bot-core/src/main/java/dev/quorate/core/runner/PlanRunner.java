@@ -223,6 +223,9 @@ final class PlanRunner {
 
     private StepOutcome closeRun(RunState state, String summary) {
         stepRunner.lastObservation().ifPresent(this::followMembers);
+        if (state == RunState.DONE) {
+            stepRunner.lastObservation().ifPresent(context.revisionTracker()::noteMachines);
+        }
         recorder.append(run, new RunEvent.Closed(state, summary));
         return new StepOutcome.AtRest();
     }

@@ -141,6 +141,14 @@ final class ReturnedHostTest {
     }
 
     @Test
+    void a_host_that_fails_right_after_it_has_joined_is_known() throws InterruptedException {
+        carryOut("add member new at 10.0.1.4");
+        bot.cluster.powerOff(4);
+
+        assertThat(carryOut("remove member 10.0.1.4")).contains("If 10.0.1.4 comes back within 30 days");
+    }
+
+    @Test
     void a_new_machine_at_the_old_address_is_not_touched() throws InterruptedException {
         replaceFirstHost();
         machines.changeMachineId(1);
