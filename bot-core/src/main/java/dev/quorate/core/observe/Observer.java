@@ -32,6 +32,7 @@ public final class Observer {
     private static final int FEW_CLUSTERS = 3;
     private static final Duration MIN_STALL_DURING_READ = TimeoutPolicy.ENDPOINT_DEADLINE.dividedBy(2);
     private static final Set<Detail> COSTLY_DETAILS = Set.of(Detail.RESTART, Detail.ELECTION);
+    private static final Set<Detail> DIAGNOSIS_DETAILS = Set.of(Detail.CAUSES, Detail.VITALS, Detail.NEXT_START);
 
     /// Without a quorum, each port takes seconds. They decide which steps a renewal has, and hardly whether it
     /// runs.
@@ -272,6 +273,9 @@ public final class Observer {
             ClusterReader cluster, Set<Detail> details, ClusterState earlier, Optional<Purpose.StepChecks> step)
             throws InterruptedException {
         var seen = addDiagnostics(cluster, details, earlier, step.flatMap(Purpose.StepChecks::focus));
+        if (details.stream().anyMatch(DIAGNOSIS_DETAILS::contains)) {
+            seen = new DatabaseReader(cluster).withFollowers(seen);
+        }
         if (details.contains(Detail.ALL_STORED_DATA)) {
             seen = StoppedWalReader.markUnread(seen);
         }
@@ -311,11 +315,9 @@ public final class Observer {
             return new NextStartProber(cluster, clock).probeForAnswer(seen, stored);
         }
         var all = details.contains(Detail.VITALS) || details.contains(Detail.CERTIFICATES);
-        if (!all && !details.contains(Detail.CAUSES)) {
-            return stored.addTo(seen);
-        }
-        var examined = new DiagnosticsReader(cluster, clock).addDiagnostics(seen, all, stored);
-        return new DatabaseReader(cluster).withFollowers(examined);
+        return all || details.contains(Detail.CAUSES)
+                ? new DiagnosticsReader(cluster, clock).addDiagnostics(seen, all, stored)
+                : stored.addTo(seen);
     }
 
     /// Hashes come later, and only where they can help.

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -23,6 +24,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.replace.ReplaceMembers;
 import dev.quorate.runbooks.stage.Flavor;
@@ -38,6 +40,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -119,7 +122,7 @@ class RemovalEvidenceTest {
         var scene = told(gone(), LAST_UNKNOWN, List.of());
 
         assertAllRefused(scene, RefusalCode.QUORUM_AT_RISK, "Raft does not know the id");
-        assertThat(advice(scene)).containsExactly("save snapshot", "restore cluster from latest lost 10.0.1.4");
+        assertThat(advice(scene)).isEmpty();
     }
 
     @Test
@@ -129,13 +132,33 @@ class RemovalEvidenceTest {
         assertRefused(remove(scene), RefusalCode.QUORUM_AT_RISK, "Raft does not know the id");
     }
 
-    @Test
-    void as_many_entries_as_members_need_a_restore_by_hand() {
-        var scene = told(NEW.of(6).silent(4).silent(5).silent(6), LAST_UNKNOWN, List.of());
+    @ParameterizedTest
+    @CsvSource({"5, Install the newest etcd 3.5", "6, etcdutl snapshot restore"})
+    void the_members_go_back_to_3_5_unless_the_upgrade_is_final(double clusterMinor, String way) {
+        var series = new Metrics.Series(Metric.CLUSTER_VERSION, MemberId.NOBODY, Double.POSITIVE_INFINITY);
+        var scene = told(gone(), LAST_UNKNOWN, List.of(new Metrics(Scene.AT, Map.of(series, clusterMinor))));
 
         assertThat(remove(scene))
                 .isInstanceOfSatisfying(
-                        Refusal.class, refusal -> assertThat(refusal.text()).contains("etcdutl snapshot restore"));
+                        Refusal.class, refusal -> assertThat(refusal.text()).contains(way));
+    }
+
+    @Test
+    void diagnose_names_the_entry_and_not_its_host() throws InterruptedException {
+        try (var bot = new TestBot(new Size(5, 0, 0), "3.6.17")) {
+            var number = bot.following();
+            var entry = bot.cluster.memberOn(number);
+            bot.cluster.powerOff(number);
+            var known = bot.cluster.members().stream()
+                    .map(Member::id)
+                    .filter(id -> !id.equals(entry))
+                    .collect(Collectors.toSet());
+            bot.interceptor.followers = Optional.of(new Followers(known, known));
+
+            assertThat(bot.answer("bob", "diagnose"))
+                    .contains("10.0.1." + number + " is only an entry in the member list.")
+                    .doesNotContain("cannot be reached", "remove member");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Clients;
+import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
@@ -115,6 +116,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     /// Whether the data of stopped members cannot be read.
     public volatile boolean failsToReadWal;
+
+    /// What the leader's Raft says of the members, in place of the truth.
+    public volatile Optional<Contents.Followers> followers = Optional.empty();
 
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -262,6 +266,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        if (followers.isPresent() && parts.contains(Vitals.Part.FOLLOWERS)) {
+            return Vitals.NONE.holding(Contents.UNKNOWN.withFollowers(followers.get()));
+        }
         return showsVitals || parts.equals(Set.of(Vitals.Part.FOLLOWERS))
                 ? cluster.readVitals(endpoint, parts, deadline)
                 : Vitals.NONE;

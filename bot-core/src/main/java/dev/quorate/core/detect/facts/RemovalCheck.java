@@ -109,22 +109,16 @@ public record RemovalCheck(ClusterState seen, ClusterHealth.Clear health, Member
                 + " use `etcdctl member remove`: it can make every member on 3.6 panic, and at every start afterwards.";
     }
 
-    /// The bot restores only a cluster whose quorum it can confirm, and it counts these entries as voters.
+    /// Such an entry keeps the cluster's version at 3.5, so the members can usually go back without an outage.
     public Remedy adviseNewList() {
-        var words = "The entry has no vote, so nothing is urgent. Only a restore gives the cluster a new member list."
-                + " Plan an outage, and stop the clients, because a restore loses the writes after its snapshot.";
-        if (!health.quorum().holds()) {
-            return Remedy.byHand(
-                    words + " Then restore a fresh snapshot on all hosts with `etcdutl snapshot restore`.");
-        }
-        var gone = health.members().stream()
-                .filter(entry -> new RemovalCheck(seen, health, entry).isUnknownToRaft())
-                .map(Member::address)
-                .filter(host -> seen.facts(host).isEmpty() && !seen.isServingAt(host))
-                .toList();
-        return Remedy.byHand(words)
-                .thenCommand("Then save a snapshot.", BotCommand.SAVE_SNAPSHOT)
-                .thenCommand("Then restore it.", BotCommand.RESTORE_LATEST.losing(gone));
+        var canGoBack = seen.clusterVersion().filter(version -> !version.isAtLeast(3, 6, 0));
+        return Remedy.byHand("The entry has no vote, so nothing is urgent. "
+                + (canGoBack.isPresent()
+                        ? "Install the newest etcd 3.5 on every member again. From 3.5.26 on, etcd corrects the list"
+                                + " when it starts. Restart one member at a time by hand, and wait until it serves."
+                                + " Upgrade again only when `check upgrade 3.6` finds nothing."
+                        : "To get a new member list, plan an outage, stop the clients, and restore a fresh snapshot on"
+                                + " all hosts with `etcdutl snapshot restore`."));
     }
 
     private Refusal refuseWorkingMember(String what) {
