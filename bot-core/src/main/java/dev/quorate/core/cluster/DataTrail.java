@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the bot remembers of where a cluster's data was.
@@ -15,46 +16,29 @@ import java.util.stream.Stream;
 ///   lacks the writes of that time
 /// - `newId`: the time between the last sighting under the earlier id and the first under one that no plan has made
 /// - `predecessors`: for each such id, the earlier one, of whose snapshots and change log it had all data
-/// - `machines`: for each host, the machine on which its member last served while no loss was open
+/// - `knownMachines`: the hosts that the bot could tell from another machine at their address
 /// - `retirements`: the hosts that a plan has removed or declared lost, and that have not joined again
 public record DataTrail(
         Map<Address, String> folders,
         Optional<Gap> gap,
         Optional<Gap> newId,
         Map<ClusterId, ClusterId> predecessors,
-        Map<Address, Machine> machines,
+        Set<Address> knownMachines,
         Map<Address, Retirement> retirements) {
     public static final DataTrail NONE = new DataTrail(Map.of(), Optional.empty(), Optional.empty());
 
     public DataTrail {
         folders = Map.copyOf(folders);
         predecessors = Map.copyOf(predecessors);
-        machines = Map.copyOf(machines);
+        knownMachines = Set.copyOf(knownMachines);
         retirements = Map.copyOf(retirements);
     }
 
     public DataTrail(Map<Address, String> folders, Optional<Gap> gap, Optional<Gap> newId) {
-        this(folders, gap, newId, Map.of(), Map.of(), Map.of());
+        this(folders, gap, newId, Map.of(), Set.of(), Map.of());
     }
 
     public record Gap(Instant from, Instant until) {}
-
-    /// `id` is the content of /etc/machine-id. `installation` is a digest of the settings that say which member of
-    /// which cluster its etcd is. It leaves out the list of members, which a playbook updates.
-    public record Machine(String id, String installation) {
-        /// Empty unless the host was read, and has a machine id and a unit for etcd. A masked unit shows no settings.
-        public static Optional<Machine> of(HostView host) {
-            var id = host.seen().map(HostView.Facts::machineId).orElse("");
-            var unit = host.unit().orElse(null);
-            if (unit == null || unit.masked() || id.isBlank()) {
-                return Optional.empty();
-            }
-            var settings = Stream.of("ETCD_NAME", "ETCD_INITIAL_CLUSTER_TOKEN", "ETCD_INITIAL_ADVERTISE_PEER_URLS")
-                    .map(name -> unit.setting(name).orElse(""))
-                    .toList();
-            return Optional.of(new Machine(id, Fingerprint.sha256(unit.name() + settings)));
-        }
-    }
 
     /// - `run`: its id in the audit record; `at` is the time of its last event
     /// - `member`: the one that the host had, or NOBODY if the plan does not name it

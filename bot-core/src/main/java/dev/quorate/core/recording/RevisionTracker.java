@@ -200,6 +200,10 @@ public final class RevisionTracker {
         }
     }
 
+    public Optional<Machine> findMachine(ClusterName cluster, Address host) {
+        return Optional.ofNullable(marks.readTrail(cluster).machines().get(host));
+    }
+
     /// Ends the stop that a plan owes on this host, because the bot stops etcd only on a machine that it knows.
     public synchronized void forgetMachine(ClusterName cluster, Address host) {
         var _ = marks.saveTrail(cluster, marks.readTrail(cluster).withoutMachine(host));

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
 /// A [DataTrail] as it is stored, with the ids that the cluster has taken without a plan. The text has one fact in each
 /// line, and a line that cannot be read is dropped.
 ///
+/// - `machines`: for each host, the machine on which its member last served
 /// - `rejoined`: for each host that has become a member again without a plan, the run that had retired it
 record StoredTrail(
         Map<Address, String> folders,
         Optional<DataTrail.Gap> gap,
         List<NewId> newIds,
-        Map<Address, DataTrail.Machine> machines,
+        Map<Address, Machine> machines,
         Map<Address, String> rejoined) {
     private static final int MAX_NEW_IDS = 50;
 
@@ -39,14 +40,14 @@ record StoredTrail(
         var newId = last.map(one -> new DataTrail.Gap(one.lastSeen(), one.at()));
         var retirements = new HashMap<>(recorded);
         retirements.entrySet().removeIf(one -> one.getValue().run().equals(rejoined.get(one.getKey())));
-        return new DataTrail(folders, gap, newId, predecessors, machines, retirements);
+        return new DataTrail(folders, gap, newId, predecessors, machines.keySet(), retirements);
     }
 
     static StoredTrail parse(String text) {
         var folders = new HashMap<Address, String>();
         var gap = Optional.<DataTrail.Gap>empty();
         var newIds = new ArrayList<NewId>();
-        var machines = new HashMap<Address, DataTrail.Machine>();
+        var machines = new HashMap<Address, Machine>();
         var rejoined = new HashMap<Address, String>();
         for (var line : text.lines().toList()) {
             var words = line.split(" ", -1);
@@ -61,7 +62,7 @@ record StoredTrail(
                                 parseId(words[2]),
                                 parseId(words[3]),
                                 Instant.parse(words[4])));
-                    case "machine" -> machines.put(new Address(words[1]), new DataTrail.Machine(words[2], words[3]));
+                    case "machine" -> machines.put(new Address(words[1]), new Machine(words[2], words[3]));
                     case "rejoined" -> rejoined.put(new Address(words[1]), words[2]);
                     default -> {}
                 }
@@ -133,7 +134,7 @@ record StoredTrail(
         var known = new HashMap<>(machines);
         for (var host : seen.hosts()) {
             if (seen.isServingAt(host.address()) && seen.health() instanceof ClusterHealth.Clear) {
-                DataTrail.Machine.of(host).ifPresent(machine -> known.put(host.address(), machine));
+                Machine.of(host).ifPresent(machine -> known.put(host.address(), machine));
             }
         }
         return new StoredTrail(folders, gap, newIds, known, rejoined);

@@ -3,10 +3,10 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataTrail.Machine;
 import dev.quorate.core.cluster.DataTrail.Retirement;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.recording.Machine;
 import java.util.Optional;
 
 /// Decides whether the etcd on a retired host is still the one that people have agreed to stop. `seen` must have the
@@ -20,8 +20,9 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
         UNKNOWN
     }
 
-    Identity judge() {
-        var before = seen.lineage().trail().machines().get(host);
+    /// `known` is the machine on which the host's member last served.
+    Identity judge(Optional<Machine> known) {
+        var before = known.orElse(null);
         var view = seen.host(host).orElse(null);
         if (before == null || !(view instanceof HostView.Reached(_, _, var facts))) {
             return Identity.UNKNOWN;

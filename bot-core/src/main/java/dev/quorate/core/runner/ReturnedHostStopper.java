@@ -111,7 +111,7 @@ final class ReturnedHostStopper {
         for (var one : trail.retirements().entrySet()) {
             var host = one.getKey();
             if (one.getValue().isStopOwedAt(context.clock().now())
-                    && trail.machines().containsKey(host)
+                    && trail.knownMachines().contains(host)
                     && cluster.inventory().hosts().contains(host)) {
                 checkSoon();
                 if (isFree(host) && isReachable(host)) {
@@ -139,7 +139,8 @@ final class ReturnedHostStopper {
         var returned = new ReturnedHost(host, retirement, observe(Purpose.DECISION));
         var run = context.recorder().progress(new RunId(retirement.run()));
         var text = new ReturnedHostText(host, run.digest(), returned.seen().name());
-        switch (returned.judge()) {
+        switch (returned.judge(
+                context.revisionTracker().findMachine(returned.seen().name(), host))) {
             case UNKNOWN -> retryLater();
             case MEMBER_AGAIN -> settle(host);
             case OTHER_MACHINE -> {

@@ -3,6 +3,7 @@ package dev.quorate.deploy.statefulset;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The etcd side of a recording: three members that serve as long as most voters answer. It takes no orders.
@@ -184,7 +186,13 @@ final class ScriptedEtcd implements SnapshotReader {
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return vitals;
+        if (!parts.contains(Vitals.Part.FOLLOWERS)) {
+            return vitals;
+        }
+        var known = members.keySet().stream().map(ScriptedEtcd::idOf).collect(Collectors.toSet());
+        var running = members.keySet().stream().filter(this::isRunning).map(ScriptedEtcd::idOf);
+        return vitals.holding(
+                Contents.UNKNOWN.withFollowers(new Contents.Followers(known, running.collect(Collectors.toSet()))));
     }
 
     @Override

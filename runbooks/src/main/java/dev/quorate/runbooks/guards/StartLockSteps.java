@@ -75,7 +75,7 @@ final class StartLockSteps {
 
     /// Without a machine id from before, the bot could not tell this host from a new one at its address.
     private static Remark describeReturn(Address host, ClusterState seen) {
-        if (seen.lineage().trail().machines().containsKey(host)) {
+        if (seen.lineage().trail().knownMachines().contains(host)) {
             return Remark.aboutHost(
                     host.value(),
                     Remark.Kind.STOPS_ON_RETURN,

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Ask;
@@ -130,7 +131,9 @@ public final class ReplaceMembers extends BuiltInRunbook {
                             : Remedy.diagnose(at)));
         }
         var check = new RemovalCheck(now.seen(), now.health(), member);
-        var refusal = check.findRefusal(refusals.what())
+        var refusal = BlockingFindings.findRunningDefrag(at, now.seen())
+                .map(refusals::forCause)
+                .or(() -> check.findRefusal(refusals.what()))
                 .or(() -> hosts.contains(at) ? check.refuseBlockedSuccessor(refusals.what()) : Optional.empty());
         return refusal.or(() -> refusals.refuseIf(
                 member.started() && !RemoveMember.mayHaveEndpoint(now, member),

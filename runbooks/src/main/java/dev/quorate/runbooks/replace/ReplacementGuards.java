@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -33,6 +34,8 @@ final class ReplacementGuards {
         var health = now.health();
         return refuseIfHealthy(now, failed)
                 .or(() -> refuseIfLearner(failed))
+                .or(() -> BlockingFindings.findRunningDefrag(failed.address(), now.seen())
+                        .map(refusalsFor(failed)::forCause))
                 .or(() -> new RemovalCheck(now.seen(), health, failed)
                         .findRefusal(refusalsFor(failed).what()))
                 .or(() -> new RootCauseGuards(refusalsFor(failed), now.seen()).checkCluster())

@@ -64,6 +64,11 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     }
 
     @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return Optional.of(false);
+    }
+
+    @Override
     public EtcdReader etcd() {
         throw new AssertionError("the schedule needs no other read");
     }

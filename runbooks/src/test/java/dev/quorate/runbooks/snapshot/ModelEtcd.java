@@ -49,6 +49,11 @@ final class ModelEtcd implements SnapshotReader, ForwardingEtcdReader {
     }
 
     @Override
+    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
+        return Optional.of(false);
+    }
+
+    @Override
     public EtcdReader etcd() {
         throw new AssertionError("the schedule needs no other read");
     }
