@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
@@ -97,8 +98,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                                         + "; } > " + data + "/" + name + ")")))
                         .thenByHand("Copy that file into "
                                 + cluster.seen().schedule().describeFolder(ask.cluster())
-                                + ", and ask `restore cluster from " + name
-                                + "`. That restore keeps authentication on."));
+                                + ", and ask " + new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, name, "")
+                                + ". That restore keeps authentication on."));
     }
 
     private List<Step> listSteps(LoneStart start, RejoinPlanner rejoin, List<JoinSteps> joinings) {
