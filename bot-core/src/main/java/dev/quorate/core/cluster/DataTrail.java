@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,6 +51,12 @@ public record DataTrail(
         public boolean isStopOwedAt(Instant now) {
             return owesStop && now.isBefore(at.plus(STOP_TIME));
         }
+    }
+
+    public DataTrail withoutRetirementOf(Address host) {
+        var others = new HashMap<>(retirements);
+        others.remove(host);
+        return new DataTrail(folders, gap, newId, predecessors, knownMachines, others);
     }
 
     /// Whether what was saved at this time has the data that the cluster served during the gap.

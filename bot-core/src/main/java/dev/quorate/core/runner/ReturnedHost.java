@@ -3,6 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataTrail.Retirement;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -28,8 +29,10 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
             return Identity.UNKNOWN;
         }
         var rest = withoutRetiredHosts();
-        var hasQuorum = rest.health() instanceof ClusterHealth.Clear;
-        if (hasQuorum && !rest.isKnownNonMember(host)) {
+        var isIntact = rest.health() instanceof ClusterHealth.Clear health
+                && seen.lineage().accepts(health.id())
+                && new Copies(rest, health).lost().isEmpty();
+        if (isIntact && !rest.isKnownNonMember(host)) {
             return Identity.MEMBER_AGAIN;
         }
         if (!before.id().equals(facts.machineId())) {
@@ -42,11 +45,11 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
         if (!now.get().equals(before) || !hasOnlyKnownPeers() || !hasOwnData(view)) {
             return Identity.OTHER_INSTALLATION;
         }
-        return hasQuorum || servesNewDataApartFrom(rest) ? Identity.OLD_INSTALLATION : Identity.UNKNOWN;
+        return isIntact || servesNewDataApartFrom(rest) ? Identity.OLD_INSTALLATION : Identity.UNKNOWN;
     }
 
-    /// While the cluster is down, the host may be joining it, or its old data may be all that serves. Only a cluster
-    /// that it has founded is certainly neither.
+    /// While the cluster is down or has lost its data, the host may be joining it, or its old data may be the best that
+    /// serves. Only a cluster that it has founded is certainly neither.
     private boolean servesNewDataApartFrom(ClusterState rest) {
         return seen.isServingAt(host)
                 && hasNewData(host, retirement, seen)

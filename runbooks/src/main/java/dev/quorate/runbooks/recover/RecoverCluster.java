@@ -55,7 +55,20 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return PlanPipeline.planAndReview(seen, observed -> planByHealth(ask, observed));
+        return PlanPipeline.planAndReview(admitNamedHost(ask, seen), observed -> planByHealth(ask, observed));
+    }
+
+    /// A retired host is never advised. But people may name it when no member has data, because it may have the last
+    /// copy.
+    private static ClusterState admitNamedHost(Ask ask, ClusterState seen) {
+        var lineage = seen.lineage();
+        return seen.addresses().stream()
+                .filter(host -> host.value().equals(ask.target("X").word()) && seen.isRetiredByPlan(host))
+                .filter(_ -> seen.health() instanceof ClusterHealth.NoQuorum && !BackupRecovery.isAskedFor(ask))
+                .filter(_ -> new ClusterWithoutQuorum(seen).survivors().isEmpty())
+                .findFirst()
+                .map(host -> seen.with(lineage.with(lineage.trail().withoutRetirementOf(host))))
+                .orElse(seen);
     }
 
     private static Planned planByHealth(Ask ask, ClusterState seen) {

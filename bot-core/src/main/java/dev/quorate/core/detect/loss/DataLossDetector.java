@@ -139,6 +139,12 @@ public final class DataLossDetector implements Detector {
         var finding = DATA_AHEAD
                 .on(host, host + " has data that the cluster lacks.")
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
+        if (copies.seen().isRetiredByPlan(host) && copies.lost().isEmpty()) {
+            return finding.meaning("A plan has taken " + host + " out of the cluster, which has gone on without these"
+                            + " writes. Copy out the keys that you need. A recovery from there would lose the"
+                            + " cluster's own writes.")
+                    .curedBy(DataMove.advise("", host, copies.seen(), "removed"));
+        }
         return copies.hasFoundedSecondCluster(host)
                 ? finding.meaning(
                                 "etcd started there with an empty data directory, formed a second cluster, and accepted"

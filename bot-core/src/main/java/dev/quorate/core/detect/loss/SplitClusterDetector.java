@@ -146,7 +146,11 @@ public final class SplitClusterDetector implements Detector {
         var retired = seen.answered().stream()
                 .filter(view -> seen.isRetiredByPlan(seen.nameOf(view)))
                 .toList();
-        if (!retired.isEmpty()) {
+        // If the members have founded a new cluster, the retired hosts may have the best data.
+        var haveMembersOwnId = seen.answered().stream()
+                .filter(view -> !retired.contains(view))
+                .allMatch(view -> seen.lineage().accepts(view.status().clusterId()));
+        if (!retired.isEmpty() && haveMembersOwnId) {
             return finding.meaning("A plan has taken " + listHosts(retired)
                             + " out of the cluster. What clients write there does not reach the members.")
                     .curedBy(adviseStop(retired, seen));
