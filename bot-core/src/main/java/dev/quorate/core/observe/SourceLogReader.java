@@ -19,17 +19,21 @@ public record SourceLogReader(HostReader hosts) {
     /// `word` names the backup as a command does.
     public ClusterState addLogOfBackup(String word, ClusterState seen) {
         return seen.beside(seen.aside().stream()
-                .map(copy -> copy.word().equalsIgnoreCase(word) ? copy.withLog(readOwner(copy)) : copy)
+                .map(copy -> copy.word().equalsIgnoreCase(word) ? addLog(copy) : copy)
                 .toList());
     }
 
-    /// Damage can pass for a torn end, so a log must also reach as far as its database.
-    private Optional<HostView.WalIdentity> readOwner(AsideCopy copy) {
-        return hosts.readWalInUse(copy.host(), copy.path(), DEADLINE) instanceof WalResult.Read read
-                ? read.database()
+    /// Damage can pass for a torn end, so a log must also reach as far as its database. A failed read is no damage,
+    /// because a restore of the database alone would give up the writes that are only in the log.
+    private AsideCopy addLog(AsideCopy copy) {
+        return switch (hosts.readWalInUse(copy.host(), copy.path(), DEADLINE)) {
+            case WalResult.Read read ->
+                copy.withLog(read.database()
                         .filter(stored -> stored.index() <= read.end().index())
-                        .flatMap(DatabaseEnd::owner)
-                : Optional.empty();
+                        .flatMap(DatabaseEnd::owner));
+            case WalResult.Damaged _ -> copy.withLog(Optional.empty());
+            case WalResult.NotRead _ -> copy;
+        };
     }
 
     /// Only without a quorum, when nothing is added to the logs.

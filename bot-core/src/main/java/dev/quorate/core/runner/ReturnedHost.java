@@ -84,10 +84,16 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
                 .allMatch(member -> seen.addresses().stream().anyMatch(member::isAt));
     }
 
-    /// The old installation has no data, the cluster's, or what its own settings found. Other data was put there.
+    /// The old installation has no data, the cluster's, or what its own settings found. Other data was put there. A
+    /// restore by hand can have a founder's ids, but it has more revisions than its new log has entries.
     private boolean hasOwnData(HostView view) {
-        return Lineage.logOn(view).stream()
-                .allMatch(id ->
-                        seen.lineage().knows(id) || Lineage.foundedBy(view).equals(Optional.of(id)));
+        var isRestored = hasNewData(host, retirement, seen)
+                && seen.findAnswerAt(host).stream()
+                        .anyMatch(answer ->
+                                answer.status().revision() > answer.status().raftIndex() + 1);
+        return !isRestored
+                && Lineage.logOn(view).stream()
+                        .allMatch(id -> seen.lineage().knows(id)
+                                || Lineage.foundedBy(view).equals(Optional.of(id)));
     }
 }

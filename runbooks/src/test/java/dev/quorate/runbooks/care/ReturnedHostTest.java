@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataTrail;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -175,6 +176,34 @@ final class ReturnedHostTest {
         replaceFirstHost();
         bot.cluster.powerOn(1);
         machines.foundAlone(1, 5);
+
+        assertThat(tickWithoutActions()).contains("I leave it alone, because its etcd has been set up anew");
+    }
+
+    @Test
+    void a_restore_by_hand_with_the_old_settings_is_not_touched() throws InterruptedException {
+        replaceFirstHost();
+        returnEmpty();
+        bot.interceptor.answersAs = view ->
+                view instanceof EndpointView.Answered(var url, var evidence, var was, var reading)
+                                && url.host().equals("10.0.1.1")
+                        ? new EndpointView.Answered(
+                                url,
+                                evidence,
+                                new EndpointView.Status(
+                                        was.clusterId(),
+                                        was.memberId(),
+                                        was.version(),
+                                        was.leader(),
+                                        2,
+                                        4,
+                                        4,
+                                        was.dbBytes(),
+                                        was.dbInUseBytes(),
+                                        false,
+                                        500),
+                                reading)
+                        : view;
 
         assertThat(tickWithoutActions()).contains("I leave it alone, because its etcd has been set up anew");
     }

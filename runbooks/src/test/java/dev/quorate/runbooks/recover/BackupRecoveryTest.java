@@ -63,8 +63,18 @@ class BackupRecoveryTest {
         Golden.matches("recover-backup", PlanText.of(bot.newestRun().plan()));
     }
 
+    @Test
+    void a_wal_that_was_not_read_in_time_is_not_given_up() throws InterruptedException {
+        setNewestDataAside(SUFFIX);
+        bot.interceptor.faultyLog = "10.0.1.2:/var/lib/etcd2/member." + SUFFIX;
+        bot.interceptor.logFault = _ -> new WalResult.NotRead("it was not read in time");
+
+        assertThat(bot.card("alice", ASK + " because of a test").plan().actions(Action.RestoreData.class))
+                .isEmpty();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"damaged", "missing", "short", "foreign"})
+    @ValueSource(strings = {"damaged", "short", "foreign"})
     void a_backup_with_an_unusable_wal_is_restored_from_its_database(String fault) throws InterruptedException {
         var writes = setNewestDataAside(SUFFIX);
         var stranger = new HostView.WalIdentity(new MemberId(7), new ClusterId(7));
@@ -72,7 +82,6 @@ class BackupRecoveryTest {
         bot.interceptor.logFault = read -> switch (fault) {
             case "damaged" -> new WalResult.Damaged("a checksum is wrong", read.database(), read.v2());
             case "short" -> new WalResult.Read(new LogEnd(1, 1, 1, 1, true), read.database(), read.v2());
-            case "missing" -> new WalResult.NotRead("it has no log");
             default -> new WalResult.Read(read.end(), read.database().map(one -> one.ownedBy(stranger)), read.v2());
         };
 

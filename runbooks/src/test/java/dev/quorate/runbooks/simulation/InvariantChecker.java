@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.EtcdCall;
@@ -49,6 +50,9 @@ final class InvariantChecker {
     /// The fault count at the last look at each endpoint. A look at all endpoints takes time, and a member may die
     /// after it has answered.
     private final Map<Url, Integer> faultsAtLook = new HashMap<>();
+    private final Map<RunId, Plan> owedStops = new HashMap<>();
+    private Optional<Action> owedAction = Optional.empty();
+
     private boolean heldBefore;
     private boolean disaster;
 
@@ -111,7 +115,40 @@ final class InvariantChecker {
         acts(call.toString(), kind, Optional.empty());
     }
 
+    /// Returns whether the entry belongs to the stop of a returned host, which has no card and takes no votes.
+    boolean noteOwedStop(RunEntry entry) {
+        if (entry.event() instanceof RunEvent.Proposed(var request, _, _)
+                && request.plan().onlyStops()
+                && request.expires().equals(request.posted())) {
+            owedStops.put(entry.run(), request.plan());
+        }
+        var plan = owedStops.get(entry.run());
+        if (plan != null) {
+            owedAction = entry.event() instanceof RunEvent.Intended(var mark)
+                    ? Optional.of(plan.step(mark.step()).action())
+                    : Optional.empty();
+        }
+        return plan != null;
+    }
+
+    /// An approved card must have named the host, and the stop must not cost the quorum.
+    private void stopsReturnedHost(Action.OnHost action) {
+        var announcing = world.runs().stream()
+                .filter(run ->
+                        run.hasChangedAnything() && run.plan().stopsOnReturn().contains(action.host()))
+                .findFirst()
+                .orElseThrow(() -> new InvariantViolation(action + " was on no card"));
+        approved(announcing, action.toString());
+        owedAction = Optional.empty();
+        sent = Optional.empty();
+        disaster = false;
+    }
+
     void acts(Action.OnHost action) {
+        if (owedAction.equals(Optional.of(action))) {
+            stopsReturnedHost(action);
+            return;
+        }
         acts(action.toString(), action.getClass().getSimpleName() + " " + action.host(), Optional.of(action));
     }
 

@@ -260,6 +260,9 @@ final class World {
     void recorded(RunEntry entry, List<Outgoing> outboxEntries) {
         note(entry.run() + " " + entry.sequence() + " "
                 + entry.event().getClass().getSimpleName());
+        if (checker.noteOwedStop(entry)) {
+            return;
+        }
         runs.compute(
                 entry.run(), (_, before) -> before == null ? RunProgress.of(List.of(entry)) : before.withEntry(entry));
         var run = Optional.ofNullable(runs.get(entry.run())).orElseThrow();

@@ -109,6 +109,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// Which calls the member at an endpoint answers with "not now".
     public volatile BiPredicate<EtcdCall, Url> defers = (_, _) -> false;
 
+    /// What the bot gets of a look at an endpoint.
+    public volatile UnaryOperator<EndpointView> answersAs = UnaryOperator.identity();
+
     /// What the bot gets of a look at a host, and of its diagnostics.
     public volatile UnaryOperator<HostView> viewsAs = UnaryOperator.identity();
 
@@ -155,7 +158,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
         if (late != null && late.looks().decrementAndGet() == 0) {
             meddle(late.effect());
         }
-        var view = relisted(lagging(cluster.observe(endpoint, deadline)));
+        var view = answersAs.apply(relisted(lagging(cluster.observe(endpoint, deadline))));
         if (view instanceof EndpointView.Answered answered && denies.test(answered)) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
         }

@@ -38,6 +38,7 @@ public record WalReader(
         String walDirectory,
         Deadline deadline,
         WalCache cache) {
+    private static final int EXIT_BACKUP_WITHOUT_LOG = 4;
     private static final Logger LOG = LoggerFactory.getLogger(WalReader.class);
 
     /// As a number of files: all that the next start would read.
@@ -167,6 +168,7 @@ public record WalReader(
                         .orElseGet(() -> notRead(host + ": the write-ahead log in " + directory
                                 + " was not transferred completely" + redaction.quoteInParens(exited.err())
                                 + ". Check that its disk is readable."));
+            case EXIT_BACKUP_WITHOUT_LOG -> toAttempt(new WalEnd.Damaged("its files are missing"), stream, host);
             case ScriptCommand.EXIT_TIMED_OUT, ScriptCommand.EXIT_KILLED ->
                 notRead(host + ": the write-ahead log in " + directory
                         + " was not read in time. Check the load on the host.");

@@ -8,7 +8,7 @@
 # With `replayed` as INDEX or 0 as COUNT, it sends those that the next start reads: all since the newest snapshot.
 # DIRECTORY may also be a backup, member.SUFFIX. COUNT is then always 0.
 # For a stopped member on a host, a line `stamp HASH` follows `begun`. If that is the fifth argument, nothing else does.
-# Exit 3: no.
+# Exit 3: no. Exit 4: the backup has no write-ahead log.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
@@ -21,6 +21,7 @@ case ${directory##*/} in member.*)
   [ -d "$member" ] || member=$directory count=0 QUORATE_WAL=${QUORATE_WAL:+$QUORATE_WAL.${directory##*/member.}} ;;
 esac
 set -- "${QUORATE_WAL:-$member/wal}"/????????????????-????????????????.wal
+[ -f "$1" ] || [ "$member" != "$directory" ] || [ ! -d "$member/snap" ] || exit 4
 [ -f "$1" ] || no "$directory has no write-ahead log in member/wal"
 first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
 if [ "$index" = replayed ] || [ "$count" = 0 ]; then

@@ -308,6 +308,15 @@ public final class RealLogTest {
         assertThat(ended.err()).isEqualTo(data + " has no write-ahead log in member/wal\n");
     }
 
+    @Test
+    void a_backup_without_its_log_has_an_exit_code_of_its_own() throws Exception {
+        var backup = Files.createDirectories(data.resolve("member.old/snap")).getParent();
+
+        var ended = run(ScriptCommand.of(HostScript.LOG_END, backup.toString(), "1", "any"), new WalStreamReader());
+
+        assertThat(ended.status()).isEqualTo(4);
+    }
+
     /// The member is left like a follower that has an entry but does not know yet that it is committed.
     @ParameterizedTest(name = "committed first: {0}")
     @ValueSource(booleans = {false, true})
