@@ -192,8 +192,8 @@ class SurvivorWithoutVoteTest {
             assertThat(runs(bot, ASK)).startsWith("stopped");
 
             assertThat(aborts(bot))
-                    .startsWith("aborted: All changes were undone. I cannot connect to any member now."
-                            + "\netcd stays locked on 10.0.1.3, so only a plan can start it.")
+                    .startsWith("aborted: etcd stays stopped on 10.0.1.2. The other changes were undone.")
+                    .contains("etcd stays locked on 10.0.1.2 and 10.0.1.3, so only a plan can start it.")
                     .endsWith("`" + ASK + "`");
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);

@@ -99,7 +99,7 @@ class QuotaOverrideTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Start", "RemoveDropIn", "Promote"})
+    @ValueSource(strings = {"Start", "RemoveDropIn"})
     void an_abort_leaves_nothing_in_the_way_of_the_next_try(String action) throws InterruptedException {
         try (var bot = withLongLog(new Size(3, 0, 1), "3.4.23")) {
             bot.interceptor.before(action, () -> bot.stops("bob"));
@@ -108,6 +108,17 @@ class QuotaOverrideTest {
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(run(bot, ADD)).contains("4 of 4 members");
+        }
+    }
+
+    @Test
+    void an_abort_after_the_promotion_keeps_the_voter() throws InterruptedException {
+        try (var bot = withLongLog(new Size(3, 0, 1), "3.4.23")) {
+            bot.interceptor.before("Promote", () -> bot.stops("bob"));
+            assertThat(run(bot, ADD)).doesNotStartWith("done: ");
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text()).contains("Still in effect", "4 of 4 members up");
         }
     }
 
