@@ -40,8 +40,11 @@ record ReturnedHostText(Address host, Digest plan, ClusterName cluster) {
 
     /// A new cluster begins at revision 1, and each write adds one. Writes through the v2 API have no revision.
     private String describeWrites(Retirement retirement, ClusterState seen) {
-        var data = seen.data(host).filter(found -> found.wal().isPresent()).orElse(null);
+        var data = seen.data(host).orElse(null);
         if (data == null) {
+            return "I could not read its data, so I do not know whether it took writes.";
+        }
+        if (data.wal().isEmpty()) {
             return "It has no data, so it took no writes.";
         }
         var revision = data.database().map(DatabaseEnd::revision);
