@@ -2,12 +2,14 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -210,6 +212,54 @@ final class LifeAfterRemovalTest {
         assertThat(tick()).contains("may have writes");
 
         assertThat(diagnose()).contains("member.removed").doesNotContain("recover cluster", "I did not plan");
+    }
+
+    /// A bot with another store stands for work by hand while this one is down.
+    @Test
+    void a_host_that_has_joined_again_unseen_is_the_advised_source() throws InterruptedException {
+        replaceFirstHost();
+        bot.cluster.powerOn(1);
+        machines.emptyDisk(1);
+        bot.configuration.store(new MemoryAuditRecord().toStore());
+        bot.dieAndReturn();
+        var told = bot.told();
+        bot.runs("add member again at 10.0.1.1");
+        bot.awaitsAfter(told, RunState.DONE);
+        write(5);
+        List.of(2, 3, 4).forEach(machines::emptyDisk);
+        bot.configuration.store(bot.journal.toStore());
+        bot.dieAndReturn();
+
+        assertThat(diagnose()).contains("recover cluster from 10.0.1.1");
+    }
+
+    @Test
+    void a_removed_host_with_data_that_the_cluster_has_lost_is_the_advised_source() throws InterruptedException {
+        bot.cluster.powerOff(1);
+        carryOut("remove member 10.0.1.1");
+        diagnose();
+        bot.cluster.foundAgainOn(List.of(2, 3));
+        diagnose();
+        bot.cluster.powerOn(1);
+        bot.cluster.kill(1);
+
+        assertThat(diagnose()).contains("recover cluster from 10.0.1.1");
+    }
+
+    @Test
+    void a_returned_host_is_stopped_only_after_the_run_that_is_under_way() throws InterruptedException {
+        replaceFirstHost();
+        var saidDuringRun = new AtomicReference<>("the run has not got that far");
+        bot.interceptor.before("MoveLeader", () -> {
+            bot.cluster.powerOn(1);
+            saidDuringRun.set(tick());
+        });
+        var told = bot.told();
+        bot.runs("move leader to 10.0.1.4");
+        bot.outcomeAfter(told);
+
+        assertThat(saidDuringRun).hasValue("");
+        assertThat(tick()).contains("stopped and locked");
     }
 
     private void replaceFirstHost() throws InterruptedException {

@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A host that was off when a plan took it out comes back. Whole runs on simulated hosts.
+@Tag("slow")
 final class ReturnedHostTest {
     private static final String REPLACE = "replace member 10.0.1.1 with 10.0.1.4";
     private static final String PROMISE = "If 10.0.1.1 comes back within 30 days, I stop etcd there";
