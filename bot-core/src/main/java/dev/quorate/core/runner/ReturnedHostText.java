@@ -41,7 +41,7 @@ record ReturnedHostText(Address host, Digest plan, ClusterName cluster) {
     /// A new cluster begins at revision 1, and each write adds one. Writes through the v2 API have no revision.
     private String describeWrites(Retirement retirement, ClusterState seen) {
         var data = seen.data(host).orElse(null);
-        if (data == null) {
+        if (data == null || (data.hasMember() && data.wal().isEmpty())) {
             return "I could not read its data, so I do not know whether it took writes.";
         }
         if (data.wal().isEmpty()) {

@@ -64,6 +64,20 @@ final class ReturnedHostTest {
     }
 
     @Test
+    void a_log_that_cannot_be_read_is_not_reported_as_no_writes() throws InterruptedException {
+        replaceFirstHost();
+        bot.cluster.powerOn(1);
+        var unread =
+                new HostView.DataDirectory("/var/lib/etcd2", true, "700", "etcd", List.of("member"), Optional.empty());
+        bot.interceptor.viewsAs = view -> view instanceof HostView.Reached(var host, var evidence, var facts)
+                        && host.value().equals("10.0.1.1")
+                ? new HostView.Reached(host, evidence, facts.with(unread))
+                : view;
+
+        assertThat(tick()).contains("stopped and locked", "I do not know whether it took writes");
+    }
+
+    @Test
     void the_stop_is_still_owed_after_a_restart_of_the_bot() throws InterruptedException {
         replaceFirstHost();
         bot.dieAndReturn();
