@@ -1,24 +1,37 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The deletions that people meant: those of approved runs, and those before a snapshot that somebody asked for. Counts
-/// of keys pass through here before they are compared, so that such a deletion is no loss, and a later one still shows.
+/// The deletions that people meant, as the audit record has them: those of approved runs, and those before an
+/// `accept data loss`. Counts of keys pass through here before they are compared, so that such a deletion is no loss,
+/// and a later one still shows.
 record IntendedDeletions(Lineage lineage) {
 
-    /// Returns the count without those of its keys that approved runs have deleted later.
+    /// Returns the count without those of its keys that were deleted on purpose later.
     KeyCount subtractFrom(KeyCount count, Optional<ClusterId> cluster) {
-        var deleted = lineage.snapshots().deletions().stream()
-                .filter(one -> one.removesKeysOf(count.revision(), cluster, lineage))
-                .mapToLong(PlannedDeletion::keys)
-                .sum();
-        return new KeyCount(
-                count.revision(),
-                Math.max(0, count.keys() - deleted),
-                subtract(count.unleased(), deleted),
-                subtract(count.permanent(), deleted));
+        var left = count;
+        for (var one : lineage.snapshots().deletions()) {
+            var deleted = one.follows(count.revision(), cluster, lineage) ? countTaken(one, left) : 0;
+            left = new KeyCount(
+                    count.revision(),
+                    Math.max(0, left.keys() - deleted),
+                    subtract(left.unleased(), deleted),
+                    subtract(left.permanent(), deleted));
+        }
+        return left;
+    }
+
+    /// An acceptance does not tell which keys went, so it takes all that exceed those which were left.
+    private static long countTaken(ApprovedDeletion deletion, KeyCount count) {
+        return switch (deletion) {
+            case PlannedDeletion planned -> planned.created() <= count.revision() ? planned.keys() : 0;
+            case AcceptedDeletion(_, _, var keys, var unleased) ->
+                Math.max(0, Math.max(count.keys() - keys, count.unleased().orElse(0) - unleased));
+        };
     }
 
     private static OptionalLong subtract(OptionalLong keys, long deleted) {
@@ -36,50 +49,38 @@ record IntendedDeletions(Lineage lineage) {
         return one.with(uncounted.orElse(known).withKeyCount(count.orElseThrow()));
     }
 
-    /// If a run has deleted keys right after this revision, returns the revision at which it had deleted them all.
-    /// Otherwise it returns this revision.
-    long skipPlanned(long revision, ClusterId cluster) {
-        return lineage.snapshots().deletions().stream()
-                .filter(one ->
-                        one.revision() == revision + 1 && one.removesKeysOf(revision, Optional.of(cluster), lineage))
-                .mapToLong(PlannedDeletion::lastOfRun)
-                .max()
-                .orElse(revision);
+    /// Returns the revision up to which all deletions that follow this one were intended. That may be this one.
+    long skip(long revision, ClusterId cluster) {
+        var end = revision;
+        for (var one : lineage.snapshots().deletions()) {
+            if (one.follows(end, Optional.of(cluster), lineage)) {
+                end = switch (one) {
+                    case PlannedDeletion planned ->
+                        planned.revision() == end + 1 && planned.created() <= end ? planned.lastOfRun() : end;
+                    case AcceptedDeletion accepted -> accepted.revision();
+                };
+            }
+        }
+        return end;
     }
 
-    boolean isPlanned(ChangeLogState.Deletion logged) {
-        return skipPlanned(logged.before(), logged.cluster()) >= logged.last();
+    boolean includes(ChangeLogState.Deletion logged) {
+        return skip(logged.before(), logged.cluster()) >= logged.last();
     }
 
     /// Returns the part of a fall that nobody is known to have meant. It begins after the last intended deletion, and
     /// is empty if no more is missing than those explain.
     ///
     /// - `history`: what is known of the newest keys
-    Optional<KeyFall> findSuspectPart(KeyFall fall, KeyHistory history, ClusterId cluster, SnapshotCatalog catalog) {
+    Optional<KeyFall> findSuspectPart(KeyFall fall, KeyHistory history, ClusterId cluster) {
         var had = subtractFrom(fall.before(), Optional.of(cluster));
-        var before = new KeyCount(skipPlanned(had.revision(), cluster), had.keys(), had.unleased(), had.permanent());
-        var confirmed = catalog.undamaged()
-                .filter(one -> wasRequested(one) && one.revision() > had.revision())
-                .filter(one -> !lineage.snapshots().isBeforeAcceptedLoss(one.at()))
-                .filter(one -> one.provenance().cluster().stream().allMatch(cluster::equals)
-                        || isCarriedOver(one, history, catalog))
-                .findFirst();
-        if (confirmed.isPresent()) {
-            var count = subtractFrom(confirmed.get()).keyCount();
-            var revision = confirmed.get().revision();
-            // Until its keys are counted, only a request that has certainly come after it is suspect.
-            if (count.isEmpty()
-                    && (revision >= fall.after().revision() || fall.after().equals(history.now()))) {
-                return history.lastRequest().filter(last -> last.before().revision() >= revision);
-            }
-            before = count.orElse(before);
-        }
+        var before = new KeyCount(skip(had.revision(), cluster), had.keys(), had.unleased(), had.permanent());
         return before.equals(fall.before()) ? Optional.of(fall) : findFallFrom(before, fall, history);
     }
 
     /// The search may have taken an intended deletion and a later one for one, or have found only the first.
     private Optional<KeyFall> findFallFrom(KeyCount before, KeyFall whole, KeyHistory history) {
-        if (!before.isHalvedAt(history.now())) {
+        if (!before.isHalvedAt(history.now()) || history.now().revision() <= before.revision()) {
             return Optional.empty();
         }
         var last = history.lastRequest()
@@ -88,32 +89,17 @@ record IntendedDeletions(Lineage lineage) {
             var hasTakenAll = 10 * last.get().before().keys() >= 9 * before.keys();
             return hasTakenAll
                     ? last
-                    : Optional.of(new KeyFall(before, last.get().after(), true));
+                    : Optional.of(new KeyFall(
+                            before, last.get().after(), true, last.get().sample()));
         }
-        if (before.revision() < whole.after().revision() && !endsWithPlanned(whole)) {
-            return Optional.of(new KeyFall(before, whole.after(), whole.isInBulk()));
-        }
-        return before.isLostAt(history.now()) ? Optional.of(new KeyFall(before, history.now())) : Optional.empty();
+        return Optional.of(
+                before.revision() < whole.after().revision() && !endsWithPlanned(whole)
+                        ? new KeyFall(before, whole.after(), whole.isInBulk())
+                        : new KeyFall(before, history.now()));
     }
 
     private boolean endsWithPlanned(KeyFall fall) {
-        return lineage.snapshots().deletions().stream()
+        return lineage.snapshots().plannedDeletions().stream()
                 .anyMatch(one -> one.revision() == fall.after().revision());
-    }
-
-    /// Whether a snapshot with an earlier cluster id is of the history that a restore has gone on with.
-    private static boolean isCarriedOver(Snapshot one, KeyHistory history, SnapshotCatalog catalog) {
-        return one.revision() <= history.now().revision()
-                && !catalog.isOfAnotherCluster(one)
-                && !catalog.wasReplacedByRestore(one);
-    }
-
-    /// A snapshot of a plan whose purpose is unknown counts as requested.
-    private static boolean wasRequested(Snapshot one) {
-        return switch (one.provenance().purpose()) {
-            case REQUESTED -> true;
-            case UNKNOWN -> one.provenance().maker() == Provenance.Maker.PLAN;
-            case BEFORE_REPAIR, BEFORE_RESTORE -> false;
-        };
     }
 }

@@ -1,40 +1,37 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.RecordedSnapshotUses.NoticedDeletion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Most keys of a cluster that serves were deleted, and have not come back. etcd's history shows that until it is
-/// compacted. After that, the watch remembers it, or a snapshot's restore test has counted the keys.
+/// Most keys of a cluster that serves were deleted, and have not come back. [DeletionRules] decides that.
 ///
-/// A deletion that people meant is none, as [IntendedDeletions] decides. A restore of later data does not end it.
-///
-/// - `isAbrupt`: the keys went in bulk, or were permanent and had been there for long. A queue is neither
+/// - `isAbrupt`: it is worth a warning, because the keys did not go as those of a queue do
 public record KeyLoss(
         ClusterState seen, ClusterHealth.Clear health, KeyHistory history, KeyFall fall, boolean isAbrupt) {
     private static final Duration MAX_NEWS_AGE = Duration.ofDays(1);
     static final Duration MAX_AGE = Duration.ofDays(7);
 
-    /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
+    /// Returns the loss to deal with first.
     public static Optional<KeyLoss> in(ClusterState seen) {
+        return listIn(seen).stream().findFirst();
+    }
+
+    /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
+    public static List<KeyLoss> listIn(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return Optional.empty();
+            return List.of();
         }
+        var losses = history(seen)
+                .map(history -> new DeletionRules(seen, health, history).listLosses())
+                .orElse(List.of());
         var copies = new Copies(seen, health);
-        var recorded = findRecordedDeletion(seen, health.id()).map(Past.Deletion::fall);
-        return history(seen)
-                .flatMap(history -> Stream.of(history.fall(), recorded, history.earlier())
-                        .flatMap(Optional::stream)
-                        .flatMap(fall -> findSuspectPart(fall, history, health.id(), seen).stream())
-                        .filter(fall -> fall.before().isHalvedAt(history.now()))
-                        .max(Comparator.comparing(KeyFall::isInBulk))
-                        .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
-                        .or(() -> findInSnapshots(seen, health, history)))
-                .filter(loss -> !loss.isOlderThan(MAX_AGE))
-                .filter(_ -> copies.lost().isEmpty() && copies.unique().isEmpty());
+        return losses.isEmpty() || (copies.lost().isEmpty() && copies.unique().isEmpty()) ? losses : List.of();
     }
 
     /// Returns what the observation knows of the number of keys: from a search of the history, or else from the
@@ -59,84 +56,62 @@ public record KeyLoss(
                 .filter(fall -> fall.isInBulk()
                         && history.filter(KeyHistory::hasNamespaces).isEmpty());
         return Stream.concat(history.flatMap(KeyHistory::fall).stream(), byRange.stream())
-                .flatMap(fall -> dropIntended(fall, searched).stream())
                 .max(Comparator.comparing(KeyFall::isInBulk));
     }
 
-    /// An intended deletion must not replace the note of an earlier one. And only the history tells where a deletion
-    /// began that has followed it. Any other fall keeps its counts, because readers subtract the planned keys.
-    private static Optional<KeyFall> dropIntended(KeyFall fall, ClusterState searched) {
-        var history = history(searched);
-        if (history.isEmpty() || !(searched.health() instanceof ClusterHealth.Clear health)) {
-            return Optional.of(fall);
-        }
-        return findSuspectPart(fall, history.get(), health.id(), searched)
-                .map(part -> part.before().revision() > fall.before().revision()
-                        ? part
-                        : new KeyFall(fall.before(), part.after(), part.isInBulk()));
-    }
-
-    /// Returns the deletion that the cluster shows now, or that the watch saw before this span's history ended.
+    /// Returns the deletion that the cluster shows now, or that the bot reported before this span's history ended.
     static Optional<KeyFall> findAbruptFall(ChangeLogState.Span span, ClusterState seen) {
         var isNewest = span.equals(seen.schedule().changeLog().spans().getLast());
         return in(seen).filter(loss ->
                         isNewest && loss.isAbrupt() && loss.health().id().equals(span.cluster()))
                 .map(KeyLoss::fall)
-                .or(() -> findRecordedDeletion(seen, span.cluster())
-                        .filter(then -> then.fall().isInBulk()
-                                && then.at().isAfter(span.first().at())
-                                && (isNewest || then.at().isBefore(span.last().at())))
-                        .flatMap(then -> findSuspectPart(then, seen))
-                        .filter(fall -> !isNewest || !isUndone(fall, span.cluster(), seen)));
+                .or(() -> findReported(
+                        span.cluster(),
+                        at -> at.isAfter(span.first().at())
+                                && (isNewest || at.isBefore(span.last().at())),
+                        seen));
     }
 
-    /// The watch keeps its note for a while after the keys are back.
-    private static boolean isUndone(KeyFall fall, ClusterId cluster, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
-                && health.id().equals(cluster)
-                && history(seen)
-                        .map(KeyHistory::now)
-                        .filter(now -> now.revision() > fall.after().revision()
-                                && !fall.before().isHalvedAt(now))
-                        .isPresent();
-    }
-
-    /// For a cluster that cannot be asked: returns the last snapshot from before a deletion that the watch was
-    /// reporting.
+    /// For a cluster that cannot be asked: returns the last snapshot from before a deletion that the bot has reported
+    /// during the last day.
     static Optional<Snapshot> findBeforeReportedDeletion(ClusterId cluster, ClusterState seen) {
-        var reported = findRecordedDeletion(seen, cluster)
-                .filter(then ->
-                        then.fall().isInBulk() && then.at().plus(MAX_NEWS_AGE).isAfter(seen.at()))
-                .filter(then -> seen.lineage()
-                        .snapshots()
-                        .settled()
-                        .filter(then.at()::isBefore)
-                        .isEmpty())
-                .flatMap(then -> findSuspectPart(then, seen));
-        return reported.flatMap(fall -> seen.catalog()
-                .undamaged()
-                .filter(one -> !one.isReplayed() && mayBeOfCluster(one, cluster))
-                .filter(one -> one.revision() <= fall.before().revision())
-                .findFirst());
+        var settled = seen.lineage().snapshots().settled().orElse(Instant.MIN);
+        return findReported(cluster, at -> at.plus(MAX_NEWS_AGE).isAfter(seen.at()) && !at.isBefore(settled), seen)
+                .flatMap(fall -> seen.catalog()
+                        .undamaged()
+                        .filter(one -> !one.isReplayed() && mayBeOfCluster(one, cluster))
+                        .filter(one -> one.revision() <= fall.before().revision())
+                        .findFirst());
     }
 
-    private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterId cluster) {
-        return seen.exam()
-                .past()
-                .deletion()
-                .filter(then -> isInHistoryOf(
-                                cluster, then.cluster(), then.fall().after().revision(), seen)
-                        && !seen.lineage().snapshots().isBeforeAcceptedLoss(then.at()));
+    private static Optional<KeyFall> findReported(ClusterId cluster, Predicate<Instant> when, ClusterState seen) {
+        var intended = new IntendedDeletions(seen.lineage());
+        return listNoticed(cluster, seen).reversed().stream()
+                .filter(note -> when.test(note.at()))
+                .map(NoticedDeletion::fall)
+                .flatMap(fall ->
+                        intended
+                                .findSuspectPart(fall, new KeyHistory(fall.after(), 0, Optional.empty()), cluster)
+                                .stream())
+                .findFirst();
     }
 
-    private static Optional<KeyFall> findSuspectPart(Past.Deletion then, ClusterState seen) {
-        var history = new KeyHistory(then.fall().after(), 0, Optional.empty());
-        return findSuspectPart(then.fall(), history, then.cluster(), seen);
+    /// Returns the reported deletions of this history that are neither undone nor accepted, the oldest first.
+    public static List<NoticedDeletion> listNoticed(ClusterId cluster, ClusterState seen) {
+        var intended = new IntendedDeletions(seen.lineage());
+        return seen.lineage().snapshots().noticed().stream()
+                .filter(note -> intended.skip(note.fall().before().revision(), note.cluster())
+                        < note.fall().after().revision())
+                .filter(note -> note.returned().isEmpty()
+                        && isInHistoryOf(
+                                cluster, note.cluster(), note.at(), note.fall().after(), seen))
+                .toList();
     }
 
-    private static Optional<KeyFall> findSuspectPart(
-            KeyFall fall, KeyHistory history, ClusterId cluster, ClusterState seen) {
-        return new IntendedDeletions(seen.lineage()).findSuspectPart(fall, history, cluster, seen.catalog());
+    /// Like the next, for a count of that time. People may have given up that history since.
+    static boolean isInHistoryOf(ClusterId cluster, ClusterId then, Instant at, KeyCount count, ClusterState seen) {
+        return isInHistoryOf(cluster, then, count.revision(), seen)
+                && !seen.lineage().snapshots().isGivenUp(at, count.revision());
     }
 
     /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or
@@ -157,73 +132,8 @@ public record KeyLoss(
                 : Optional.empty();
     }
 
-    private static Optional<KeyLoss> findInSnapshots(
-            ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
-        var now = history.now();
-        var intended = new IntendedDeletions(seen.lineage());
-        var counted = listOwnSnapshots(seen, health.id())
-                .filter(one -> one.keyCount().isPresent() && one.revision() <= now.revision())
-                .toList();
-        var counts = counted.stream()
-                .map(one -> intended.subtractFrom(one).keyCount().orElseThrow())
-                .toList();
-        for (var at = 0; at < counts.size(); at++) {
-            var before = counts.get(at);
-            var after = at == 0 ? now : counts.get(at - 1);
-            var neverReturned = counts.subList(0, at).stream().allMatch(before::isHalvedAt);
-            if (isLost(before, now, seen)
-                    || (neverReturned && before.isMostlyGoneAt(now) && isLost(before, after, seen))) {
-                var earlier = findNewestOfOneHistory(counts.subList(at + 1, counts.size()));
-                var hadLasted = earlier.isEmpty() || earlier.get().isHalvedAt(now);
-                var isAbrupt = wentInBulk(before, after, seen)
-                        || (hadLasted && before.permanent().isPresent() && !wentOneByOne(before, after, seen));
-                return isLost(before, after, seen)
-                        ? findSuspectPart(
-                                        new KeyFall(counted.get(at).keyCount().orElseThrow(), after),
-                                        history,
-                                        health.id(),
-                                        seen)
-                                .map(fall -> new KeyLoss(seen, health, history, fall, isAbrupt))
-                        : Optional.empty();
-            }
-        }
-        return Optional.empty();
-    }
-
-    /// Two counts cannot tell a deletion in bulk among many other writes. The change log can.
-    private static boolean isLost(KeyCount before, KeyCount after, ClusterState seen) {
-        return before.isLostAt(after) || (before.isMostlyGoneAt(after) && wentInBulk(before, after, seen));
-    }
-
-    /// Whether the change log shows that most keys went at once.
-    private static boolean wentInBulk(KeyCount before, KeyCount after, ClusterState seen) {
-        return before.permanent().isPresent()
-                && listLoggedInBulk(before, after, seen).anyMatch(one -> 2 * one.keys() > before.keys());
-    }
-
-    /// Whether the change log has all revisions between the two counts, and no deletion in bulk among them.
-    private static boolean wentOneByOne(KeyCount before, KeyCount after, ClusterState seen) {
-        return !before.fellInBulkTo(after)
-                && seen.schedule().changeLog().findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
-                        .anyMatch(span -> span.last().revision() >= after.revision())
-                && listLoggedInBulk(before, after, seen).findAny().isEmpty();
-    }
-
-    private static Stream<ChangeLogState.Deletion> listLoggedInBulk(
-            KeyCount before, KeyCount after, ClusterState seen) {
-        var intended = new IntendedDeletions(seen.lineage());
-        return seen.schedule().changeLog().deletions().stream()
-                .filter(one -> one.last() > before.revision() && one.before() < after.revision())
-                .filter(one -> one.isInBulk() && !intended.isPlanned(one));
-    }
-
-    /// A count at a lower revision than an older one is from a time when the cluster had lost its data.
-    private static Optional<KeyCount> findNewestOfOneHistory(List<KeyCount> newestFirst) {
-        return newestFirst.stream().max(Comparator.comparingLong(KeyCount::revision));
-    }
-
     /// The sound snapshots that may be of this cluster's history, the newest first.
-    private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterId cluster) {
+    static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterId cluster) {
         var restoredAt = findRestoreSource(cluster, seen).map(Snapshot::at).orElse(Instant.MIN);
         var trail = seen.lineage().trail();
         return seen.catalog()
@@ -233,7 +143,7 @@ public record KeyLoss(
                                 && (!one.at().isAfter(restoredAt) || trail.isBeforeNewId(one.at()))
                                 && isInHistoryOf(
                                         cluster, one.provenance().cluster().orElseThrow(), one.revision(), seen)))
-                .filter(one -> !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));
+                .filter(one -> !seen.lineage().snapshots().isGivenUp(one.at(), one.revision()));
     }
 
     private static boolean mayBeOfCluster(Snapshot one, ClusterId cluster) {
@@ -250,22 +160,52 @@ public record KeyLoss(
         return history.compacted() <= before().revision();
     }
 
+    /// Returns the first snapshot after the last revision with the keys, unless it is known to lack etcd's history of
+    /// that revision. `restore keys` reads them from there.
+    public Optional<Snapshot> findSnapshotWithHistory() {
+        var revision = before().revision();
+        return listOwnSnapshots(seen, health.id())
+                .filter(one -> one.revision() >= revision && mayBeOfCluster(one, health.id()) && !one.isReplayed())
+                .reduce((_, older) -> older)
+                .filter(one -> one.revision() > revision && seen.catalog().isOnDisk(one))
+                .filter(one -> one.provenance().hash().stream().allMatch(hash -> hash.compactRevision() <= revision));
+    }
+
+    /// Returns the command that brings the keys back. The change log knows best where the deletion began.
+    public Optional<BotCommand> restoreKeys() {
+        var reach = RestoreReach.before(this);
+        return (isInHistory() || findSnapshotWithHistory().isPresent())
+                        && reach.filter(RestoreReach::endsAtDeletion).isEmpty()
+                ? Optional.of(BotCommand.restoreKeys(KeyPattern.ALL, Long.toString(before().revision())))
+                : reach.map(RestoreReach::restoreKeys);
+    }
+
+    /// Returns `120 of 127 keys were deleted after revision 49`. Other keys may have taken their place since.
+    public String describe() {
+        var had = before().keys();
+        var left = (before().isHalvedAt(history.now()) ? history.now() : fall.after()).keys();
+        return (left == 0 ? "All " + had : had - left + " of " + had) + " keys were deleted after revision "
+                + before().revision();
+    }
+
     /// Whether this snapshot was saved after the deletion.
     public boolean isBefore(Snapshot snapshot) {
         return snapshot.revision() >= fall.after().revision() && mayBeOfCluster(snapshot, health.id());
     }
 
-    /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.
+    /// Returns the newest snapshot from before the deletion that is not known to lack the keys.
     public Optional<Snapshot> snapshot() {
         return listOwnSnapshots(seen, health.id())
                 .filter(one -> one.revision() <= before().revision())
-                .findFirst()
                 .map(seen.catalog()::findBeforeFirstLoss)
-                .filter(this::mayHaveLostKeys);
+                .filter(this::mayHaveLostKeys)
+                .findFirst();
     }
 
     private boolean mayHaveLostKeys(Snapshot one) {
-        return one.keyCount().map(count -> count.isHalvedAt(history.now())).orElse(true);
+        return one.keyCount()
+                .map(count -> count.isHalvedAt(fall.after()) || count.isHalvedAt(history.now()))
+                .orElse(true);
     }
 
     /// Whether this snapshot is from the last revision with the keys, or its restore test has counted as many.
@@ -281,9 +221,18 @@ public record KeyLoss(
         return reach.endsAtDeletion() || likelyHasLostKeys(reach.snapshot());
     }
 
-    /// Whether the loss is recent, and so may be unnoticed.
+    /// Whether people are warned of it. A loss that was already old when the bot first saw it is only a note.
     public boolean isNews() {
-        return isAbrupt && !isOlderThan(MAX_NEWS_AGE);
+        return isAbrupt && (wasReported() || !isOlderThan(MAX_NEWS_AGE));
+    }
+
+    boolean isForgotten() {
+        return !wasReported() && isOlderThan(MAX_AGE);
+    }
+
+    private boolean wasReported() {
+        return listNoticed(health.id(), seen).stream()
+                .anyMatch(note -> note.fall().overlaps(fall));
     }
 
     /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it,
@@ -297,7 +246,9 @@ public record KeyLoss(
         var saved = listOwnSnapshots(seen, health.id())
                 .filter(one -> one.revision() >= fall.after().revision())
                 .map(Snapshot::at);
-        var noted = findRecordedDeletion(seen, health.id())
+        var noted = seen.exam()
+                .past()
+                .deletion()
                 .filter(then -> then.fall().after().revision() >= fall.after().revision())
                 .map(Past.Deletion::at);
         return Stream.of(saved, noted.stream(), written.stream())

@@ -135,6 +135,12 @@ public record Lineage(
                 had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients, v2, trail);
     }
 
+    public Lineage withNoticed(List<RecordedSnapshotUses.NoticedDeletion> notes) {
+        var known = snapshots.withNoticed(notes);
+        return new Lineage(
+                had, own, reached, heldDown, setAside, known, continuity, oldestKeys, stops, clients, v2, trail);
+    }
+
     public Lineage with(Clients read) {
         return new Lineage(
                 had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read, v2, trail);

@@ -1,11 +1,15 @@
 package dev.quorate.core.cluster;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /// Finds a mass deletion with few requests. For each, even one with a limit, etcd 3.4 to 3.6 walks its index to the
 /// end of the range, and that member applies no write meanwhile. The search goes back in growing strides, and bisects
@@ -31,13 +35,15 @@ final class MassDeletionSearch {
     /// A deletion may consist of several requests, such as one for each prefix.
     private static final int MAX_DELETE_REQUESTS = 16;
 
+    private static final int SAMPLE_SIZE = 15;
+    private static final int MAX_SAMPLED_NAME_BYTES = 512;
+
     private final KeyCount now;
     private final KeyReader keys;
     private final TreeMap<Long, KeyCount> counts = new TreeMap<>();
     private long compactRevision;
     private long requestCost;
     private int pagesRead;
-    private boolean sawRoutineDeletes;
 
     MassDeletionSearch(KeyCount now, long compactRevision, KeyReader keys) {
         this.now = now;
@@ -58,7 +64,7 @@ final class MassDeletionSearch {
         for (var back = 1L; now.revision() - back > oldest; back *= stride) {
             var _ = countKeysAt(now.revision() - back);
         }
-        var fall = findLastBulkDeletion(now).or(() -> findGradualLoss().filter(_ -> !sawRoutineDeletes));
+        var fall = findLastBulkDeletion(now).or(this::findGradualLoss);
         var last = fall.flatMap(_ -> findLastRequest());
         var earlier = fall.filter(KeyFall::isInBulk).flatMap(found -> findLastBulkDeletion(found.before()));
         return new KeyHistory(now, compactRevision, fall, hasNamespaces(), last, earlier);
@@ -69,7 +75,7 @@ final class MassDeletionSearch {
                 .filter(count -> count.isHalvedAt(now))
                 .findFirst()
                 .map(high -> bisect(high, counts.higherEntry(high.revision()).getValue(), 2 * now.keys()))
-                .filter(this::isMassDeletion);
+                .flatMap(this::confirmMassDeletion);
     }
 
     private Optional<KeyFall> findLastBulkDeletion(KeyCount end) {
@@ -93,8 +99,13 @@ final class MassDeletionSearch {
             return Optional.empty();
         }
         var step = bisect(high, low);
-        return isMassDeletion(step)
-                ? Optional.of(new KeyFall(findDeletionStart(step), step.after(), true))
+        var confirmed = confirmMassDeletion(step);
+        return confirmed.isPresent()
+                ? Optional.of(new KeyFall(
+                                findDeletionStart(step),
+                                step.after(),
+                                true,
+                                confirmed.get().sample()))
                         .filter(fall -> fall.before().isHalvedAt(now))
                 : findBulkDeletion(step.after(), low).or(() -> findBulkDeletion(high, step.before()));
     }
@@ -108,7 +119,7 @@ final class MassDeletionSearch {
                     .findFirst()
                     .or(() -> countKeysAt(later.revision() - 1).filter(count -> count.fellInBulkTo(later)))
                     .map(count -> bisect(count, later))
-                    .filter(this::isMassDeletion);
+                    .flatMap(this::confirmMassDeletion);
             if (earlier.isEmpty()) {
                 break;
             }
@@ -117,38 +128,69 @@ final class MassDeletionSearch {
         return before;
     }
 
-    /// In ordinary use a revision takes one key, or the keys of one lease, or keys of a namespace that is deleted.
-    private boolean isMassDeletion(KeyFall step) {
-        if (!step.isInBulk()) {
-            return false;
-        }
+    /// Returns the step with a sample of its keys, if it is a mass deletion. In ordinary use a revision takes one key,
+    /// or the keys of one lease, or keys of a namespace that is deleted.
+    private Optional<KeyFall> confirmMassDeletion(KeyFall step) {
         var lost = step.before().keys() - step.after().keys();
         var revisions = step.after().revision() - step.before().revision();
-        var gone = new HashMap<String, Long>();
-        var next = Optional.of("\0");
-        for (var read = 0; next.isPresent() && gone.size() < lost && mayReadPage(read); read++) {
-            pagesRead++;
-            var page = keys.readDeletedKeys(
-                    next.get(), step.before().revision(), step.after().revision());
-            if (page.isEmpty()) {
-                compactRevision = Math.max(compactRevision, step.before().revision() + 1);
-                return false;
-            }
-            gone.putAll(page.get().leases());
-            var leases = gone.values().stream()
+        Predicate<KeyReader.Page> isBeyondOrdinaryUse = gone -> {
+            var leases = gone.leases().values().stream()
                     .filter(lease -> lease != 0)
                     .distinct()
                     .count();
-            var unleased = gone.values().stream().filter(lease -> lease == 0).count();
-            if (leases + unleased * lost / Math.max(1, gone.size()) > revisions
-                    && !areOfDeletedNamespaces(gone.keySet())) {
-                return true;
-            }
-            next = page.get().next();
+            return leases
+                                    + listUnleased(gone).size()
+                                            * lost
+                                            / Math.max(1, gone.leases().size())
+                            > revisions
+                    && !areOfDeletedNamespaces(gone.leases().keySet());
+        };
+        var gone = step.isInBulk() ? readDeleted(step, isBeyondOrdinaryUse).orElse(null) : null;
+        if (gone == null) {
+            return Optional.empty();
         }
-        sawRoutineDeletes |= !gone.isEmpty();
         // Where the pages do not reach the keys that went, only a step that takes most keys by itself counts.
-        return gone.isEmpty() && (next.isEmpty() || step.before().isHalvedAt(step.after()));
+        var isMassDeletion = gone.leases().isEmpty()
+                ? gone.next().isEmpty() || step.before().isHalvedAt(step.after())
+                : isBeyondOrdinaryUse.test(gone);
+        return isMassDeletion
+                ? Optional.of(new KeyFall(step.before(), step.after(), true, pickSample(listUnleased(gone))))
+                : Optional.empty();
+    }
+
+    /// Returns the first keys that went in this step, as one page. Empty if the step is compacted.
+    private Optional<KeyReader.Page> readDeleted(KeyFall step, Predicate<KeyReader.Page> isEnough) {
+        var lost = step.before().keys() - step.after().keys();
+        var gone = new KeyReader.Page(new TreeMap<>(), Optional.of("\0"));
+        for (var read = 0;
+                gone.next().isPresent() && gone.leases().size() < lost && mayReadPage(read) && !isEnough.test(gone);
+                read++) {
+            pagesRead++;
+            var page = keys.readDeletedKeys(
+                    gone.next().get(), step.before().revision(), step.after().revision());
+            if (page.isEmpty()) {
+                compactRevision = Math.max(compactRevision, step.before().revision() + 1);
+                return Optional.empty();
+            }
+            gone.leases().putAll(page.get().leases());
+            gone = new KeyReader.Page(gone.leases(), page.get().next());
+        }
+        return Optional.of(gone);
+    }
+
+    private static List<String> listUnleased(KeyReader.Page gone) {
+        return gone.leases().entrySet().stream()
+                .filter(key -> key.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static List<String> pickSample(List<String> names) {
+        return names.stream()
+                .filter(name -> name.length() <= MAX_SAMPLED_NAME_BYTES)
+                .gather(Gatherers.windowFixed(Math.max(1, Math.ceilDiv(names.size(), SAMPLE_SIZE))))
+                .map(some -> HexFormat.of().formatHex(some.getFirst().getBytes(StandardCharsets.ISO_8859_1)))
+                .toList();
     }
 
     private boolean mayReadPage(int read) {
@@ -170,8 +212,14 @@ final class MassDeletionSearch {
     private Optional<KeyFall> findGradualLoss() {
         return counts.descendingMap().values().stream()
                 .max(Comparator.comparingLong(KeyCount::keys))
-                .filter(peak -> peak.isLostAt(now))
-                .map(peak -> new KeyFall(peak, now, false));
+                .filter(peak -> peak.isHalvedAt(now))
+                .map(peak -> new KeyFall(peak, now, false))
+                .filter(fall -> readDeleted(fall, _ -> false)
+                        .map(gone -> gone.leases().isEmpty()
+                                || (2 * listUnleased(gone).size()
+                                                > gone.leases().size()
+                                        && !areOfDeletedNamespaces(gone.leases().keySet())))
+                        .orElse(false));
     }
 
     /// Returns two revisions at which the number of keys passes the middle between these counts. They are neighbors

@@ -5,60 +5,95 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the audit record says of a cluster's snapshots, by their file names.
+/// What the store says of a cluster's snapshots, by their file names, and of the keys that earlier ones may have.
 ///
 /// - `saved`: why each plan saved its snapshot
 /// - `restored`: the snapshot of the last restore
-/// - `lossAccepted`: when people last gave up lost data, and with it what only the earlier snapshots have
-/// - `settled`: when people last chose the data to go on with: by that acceptance, or by a recovery or a restore that
-///   left no loss open. It is also set when the lost data comes back without a plan
-/// - `deletions`: what approved runs have deleted of the keys that earlier snapshots may have
+/// - `givenUp`: the histories that people have given up with `accept data loss`
+/// - `settled`: when people last chose the data to go on with: by such an acceptance, or by a recovery or a restore
+///   that left no loss open. It is also set when the lost data comes back without a plan
+/// - `deletions`: those that people have approved, the oldest first
+/// - `noticed`: the mass deletions that the bot has reported, the oldest first
 public record RecordedSnapshotUses(
         Map<String, Provenance.Purpose> saved,
         Optional<String> restored,
-        Optional<Instant> lossAccepted,
+        List<GivenUpHistory> givenUp,
         Optional<Instant> settled,
-        List<PlannedDeletion> deletions) {
-    public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(Map.of(), Optional.empty());
+        List<ApprovedDeletion> deletions,
+        List<NoticedDeletion> noticed) {
+    public static final RecordedSnapshotUses NONE =
+            new RecordedSnapshotUses(Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of());
 
     public RecordedSnapshotUses {
         saved = Map.copyOf(saved);
+        givenUp = List.copyOf(givenUp);
         deletions = List.copyOf(deletions);
+        noticed = List.copyOf(noticed);
+    }
+
+    /// What the cluster had before this time is gone for good, except the writes up to `lastShared`.
+    public record GivenUpHistory(Instant at, long lastShared) {}
+
+    public sealed interface ApprovedDeletion {
+        /// The last id whose history has it.
+        ClusterId cluster();
+
+        /// The first revision without its keys.
+        long revision();
+
+        ApprovedDeletion carriedTo(ClusterId id);
+
+        /// Whether data with this revision and cluster id is from before it. A restore that goes back before the
+        /// deletion may repeat its revisions, but under a later id.
+        default boolean follows(long earlier, Optional<ClusterId> id, Lineage lineage) {
+            return earlier < revision() && (id.isEmpty() || !lineage.supersedes(id.get(), cluster()));
+        }
     }
 
     /// One transaction of an approved run that has deleted keys.
     ///
-    /// - `cluster`: the last id whose history has it
     /// - `created`: the revision that created the oldest of them
     /// - `lastOfRun`: the last revision at which that run, or its abort, has deleted keys
-    public record PlannedDeletion(ClusterId cluster, long revision, long keys, long created, long lastOfRun) {
+    public record PlannedDeletion(ClusterId cluster, long revision, long keys, long created, long lastOfRun)
+            implements ApprovedDeletion {
+        @Override
+        public PlannedDeletion carriedTo(ClusterId id) {
+            return new PlannedDeletion(id, revision, keys, created, lastOfRun);
+        }
 
-        /// Whether data with this revision and cluster id has the keys. A restore that goes back before the deletion
-        /// may
-        /// repeat its revisions, but under a later id.
+        /// Whether data with this revision and cluster id has the keys.
         public boolean removesKeysOf(long earlier, Optional<ClusterId> id, Lineage lineage) {
-            return created <= earlier && earlier < revision && (id.isEmpty() || !lineage.supersedes(id.get(), cluster));
+            return created <= earlier && follows(earlier, id, lineage);
         }
     }
 
-    public RecordedSnapshotUses(
-            Map<String, Provenance.Purpose> saved,
-            Optional<String> restored,
-            Optional<Instant> lossAccepted,
-            Optional<Instant> settled) {
-        this(saved, restored, lossAccepted, settled, List.of());
+    /// All that was deleted up to a revision, which `accept data loss` has given up.
+    ///
+    /// - `unleased`: at most so many of the `keys` that were left had no lease
+    public record AcceptedDeletion(ClusterId cluster, long revision, long keys, long unleased)
+            implements ApprovedDeletion {
+        @Override
+        public AcceptedDeletion carriedTo(ClusterId id) {
+            return new AcceptedDeletion(id, revision, keys, unleased);
+        }
     }
 
-    public RecordedSnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
-        this(saved, restored, Optional.empty());
+    /// - `returned`: the first count with its keys again. `at` and `cluster` are then those of that count
+    public record NoticedDeletion(Instant at, ClusterId cluster, KeyFall fall, Optional<KeyCount> returned) {}
+
+    public RecordedSnapshotUses withNoticed(List<NoticedDeletion> known) {
+        return new RecordedSnapshotUses(saved, restored, givenUp, settled, deletions, known);
     }
 
-    public RecordedSnapshotUses(
-            Map<String, Provenance.Purpose> saved, Optional<String> restored, Optional<Instant> lossAccepted) {
-        this(saved, restored, lossAccepted, lossAccepted);
+    public List<PlannedDeletion> plannedDeletions() {
+        return deletions.stream()
+                .filter(PlannedDeletion.class::isInstance)
+                .map(PlannedDeletion.class::cast)
+                .toList();
     }
 
-    boolean isBeforeAcceptedLoss(Instant at) {
-        return lossAccepted.filter(at::isBefore).isPresent();
+    /// Whether people have given up what the cluster had at this time and revision.
+    boolean isGivenUp(Instant at, long revision) {
+        return givenUp.stream().anyMatch(one -> at.isBefore(one.at()) && revision > one.lastShared());
     }
 }

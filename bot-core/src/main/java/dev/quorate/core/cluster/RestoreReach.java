@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.ChangeLogState.Span;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +14,6 @@ import java.util.function.Predicate;
 /// - `endsAtDeletion`: the log goes on, with a mass deletion
 public record RestoreReach(
         Snapshot snapshot, long revision, Optional<Instant> at, BotCommand command, boolean endsAtDeletion) {
-
-    private static final Duration ONE_SITTING = Duration.ofMinutes(1);
 
     /// The last revision that has the keys, and when their deletion began.
     private record Stop(long revision, Optional<Instant> at) {}
@@ -93,7 +90,7 @@ public record RestoreReach(
 
     /// A loss ends when its keys are back, and begins again if they are deleted once more.
     private static Optional<Stop> findLastingStop(KeyFall fall, Span span, ClusterState seen) {
-        long undoneUntil = findDeletion(fall, span, seen)
+        long undoneUntil = DeletionRules.findStart(fall, span, seen)
                 .map(ChangeLogState.Deletion::undoneUntil)
                 .orElse(0L);
         if (undoneUntil == ChangeLogState.Deletion.STILL_UNDONE) {
@@ -106,52 +103,13 @@ public record RestoreReach(
     }
 
     private static Stop findStop(KeyFall fall, Span span, ClusterState seen) {
-        var deletion = findDeletion(fall, span, seen).orElse(null);
+        var deletion = DeletionRules.findStart(fall, span, seen).orElse(null);
         if (deletion == null) {
             return new Stop(fall.before().revision(), Optional.empty());
         }
-        var start = new IntendedDeletions(seen.lineage()).skipPlanned(deletion.before(), deletion.cluster());
+        var start = new IntendedDeletions(seen.lineage()).skip(deletion.before(), deletion.cluster());
         return new Stop(
                 start, start == deletion.before() ? Optional.of(deletion.at().minusMillis(1)) : Optional.empty());
-    }
-
-    /// The counts only tell between which revisions the keys went. The log knows where that began, and which
-    /// deletions were undone meanwhile.
-    private static Optional<ChangeLogState.Deletion> findDeletion(KeyFall fall, Span span, ClusterState seen) {
-        var had = fall.before();
-        var lost = Math.min(had.keys() - fall.after().keys(), had.unleased().orElse(had.keys()));
-        var between = seen.schedule()
-                .changeLog()
-                .deletionsIn(span)
-                .filter(one -> one.last() > had.revision()
-                        && one.before() < fall.after().revision())
-                .filter(one -> !new IntendedDeletions(seen.lineage()).isPlanned(one))
-                .toList();
-        // Keys that went one by one before most of the rest went at once were a queue.
-        Predicate<ChangeLogState.Deletion> tookMost =
-                one -> one.isInBulk() && one.keys() > fall.after().keys();
-        var followsQueue = !between.isEmpty()
-                && !between.getFirst().isInBulk()
-                && between.stream().anyMatch(tookMost);
-        var large = between.stream()
-                .filter(followsQueue ? tookMost : one -> 10 * countFrom(one, between) >= lost)
-                .toList();
-        return large.stream()
-                .filter(one -> one.undoneUntil() == 0)
-                .findFirst()
-                .or(() -> large.reversed().stream().findFirst());
-    }
-
-    /// Somebody who deletes one prefix after another may begin with a small one, so the bulks that follow soon count
-    /// too.
-    private static long countFrom(ChangeLogState.Deletion first, List<ChangeLogState.Deletion> all) {
-        return all.stream()
-                .filter(one -> one.equals(first)
-                        || (first.isInBulk()
-                                && one.before() > first.before()
-                                && one.at().isBefore(first.at().plus(ONE_SITTING))))
-                .mapToLong(ChangeLogState.Deletion::keys)
-                .sum();
     }
 
     /// Returns the first loss of keys after this snapshot that a later one of its span, or a replay, has shown.

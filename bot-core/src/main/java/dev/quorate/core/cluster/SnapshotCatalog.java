@@ -376,16 +376,18 @@ public final class SnapshotCatalog {
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 
-    /// Whoever asks for a snapshot after a deletion says that it was meant, as `accept data loss` does.
+    /// Whether people have given up what the cluster lost after this held snapshot.
     public boolean isLossAccepted(Snapshot good) {
         var lost = good.provenance().keysLost();
-        if (lineage.snapshots().isBeforeAcceptedLoss(good.at()) || (lost.isEmpty() && isSettled(good))) {
-            return true;
+        if (lineage.snapshots().isGivenUp(good.at(), good.revision()) || lost.isEmpty()) {
+            return lost.isPresent() || isSettled(good);
         }
-        var requested =
-                newerThan(good).stream().filter(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED);
-        return lost.isPresent()
-                && requested.anyMatch(later -> later.revision() >= lost.get().revision());
+        var had = intended.subtractFrom(good).keyCount();
+        return !had.equals(good.keyCount())
+                && newerThan(good).stream()
+                        .filter(later -> later.revision() >= lost.get().revision())
+                        .flatMap(later -> later.keyCount().stream())
+                        .noneMatch(has -> had.orElseThrow().isMostlyGoneAt(has));
     }
 
     /// Data that people have given up by a restore does not count as lost.
@@ -436,9 +438,20 @@ public final class SnapshotCatalog {
     /// Whether it is held, or has keys that may be vanishing.
     public boolean guardsAgainstLoss(Snapshot one) {
         return namesToKeep.contains(one.fileName())
+                || isBesideReportedDeletion(one)
                 || findByName(one.fileName())
                         .flatMap(known -> known.provenance().held())
                         .isPresent();
+    }
+
+    /// The last snapshot before a deletion has the keys, and the first one after it may have them in its history.
+    private boolean isBesideReportedDeletion(Snapshot one) {
+        var older = olderThan(one).findFirst().map(Snapshot::revision).orElse(0L);
+        var newer = newerThan(one).reversed().stream().findFirst().map(Snapshot::revision);
+        return lineage.snapshots().noticed().stream()
+                .filter(note -> note.returned().isEmpty())
+                .map(note -> note.fall().before().revision())
+                .anyMatch(last -> older < last && last < newer.orElse(Long.MAX_VALUE));
     }
 
     public List<Snapshot> newerThan(Snapshot one) {

@@ -106,7 +106,7 @@ public final class Findings {
     /// plans and refusals ask `detect`, so a late snapshot cannot block or change a repair.
     public static List<Finding> detectWithSnapshots(ClusterState seen) {
         var found = detect(seen);
-        // After a mass deletion, `save snapshot` would declare that it was meant.
+        // A repair comes before any command about the snapshots.
         var needsRepair = found.stream().anyMatch(Finding::matters);
         var snapshots = Detectors.forReports().stream()
                 .flatMap(detector -> detector.in(seen).stream())

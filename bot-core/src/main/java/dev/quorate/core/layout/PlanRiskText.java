@@ -24,9 +24,7 @@ record PlanRiskText(Plan plan) {
 
     /// Whether the steps show that data is given up. Any other loss is known only from a warning.
     boolean losesDataBySteps() {
-        return plan.makesItAnew()
-                || plan.survivor().isPresent()
-                || plan.acceptedLoss().isPresent();
+        return plan.makesItAnew() || plan.survivor().isPresent() || plan.givesUpData();
     }
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
@@ -53,7 +51,7 @@ record PlanRiskText(Plan plan) {
 
     /// Says which steps cannot be undone, and after which other steps `abort` goes no further back.
     String describeIrreversible() {
-        if (plan.acceptedLoss().isPresent()) {
+        if (plan.givesUpData()) {
             return "I will not report this loss again.";
         }
         var sentences = Stream.concat(describeIrreversibleSteps().stream(), describeAbortLimits().stream())

@@ -40,7 +40,7 @@ public final class EventNotices {
 
     private static List<Notice> threadNotices(RunEvent event, RunProgress now, AuditCheckpoint checkpoint) {
         return switch (event) {
-            case RunEvent.Proposed _ -> List.of();
+            case RunEvent.Proposed _, RunEvent.KeysDeleted _ -> List.of();
             case RunEvent.Voted(var vote, _) -> List.of(voteNotice(now, vote));
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 List.of(new Notice.VoteCast(

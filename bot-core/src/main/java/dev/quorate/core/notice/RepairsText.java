@@ -104,7 +104,7 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
     /// Accepting a loss changes no host, and counts all the same.
     static boolean isChange(RunProgress run) {
         return run.hasChangedAnything()
-                || (run.state() == RunState.DONE && run.plan().acceptedLoss().isPresent());
+                || (run.state() == RunState.DONE && run.plan().givesUpData());
     }
 
     private Stream<RunRecap> listChanges() {

@@ -67,6 +67,7 @@ public final class ThreadNoticeFilter {
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
                     RunEvent.Skipped _,
+                    RunEvent.KeysDeleted _,
                     RunEvent.Parked _,
                     RunEvent.Recovered _ -> lines;
         };

@@ -49,6 +49,7 @@ record CheckCommands(StepEndpoints endpoints, Generation generation) {
             case ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.LossAccepted _,
+                    DataCheck.DeletionAccepted _,
                     ClusterCheck.CaughtUp _,
                     RecoveryCheck.DownWithMore _,
                     RecoveryCheck.ServesOrDenies _,

@@ -59,7 +59,7 @@ final class HashedCheckText {
                 atLeast + " voters or more are healthy, and all of these hold the same data";
             case DataCheck.OutsideMajority(var member) ->
                 "a majority holds the same data, and member " + member + " is not part of it";
-            case DataCheck.LossAccepted _, DataCheck.Covered _ -> "";
+            case DataCheck.LossAccepted _, DataCheck.DeletionAccepted _, DataCheck.Covered _ -> "";
             case DataCheck.NotCorrupt _ -> "no alarm CORRUPT is raised";
             case DataCheck.WritesAlone(var member) ->
                 "member " + member + " is the only one, healthy, and takes writes";

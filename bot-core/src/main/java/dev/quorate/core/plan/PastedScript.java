@@ -372,6 +372,7 @@ final class PastedScript {
                     CureCheck.Mounted _,
                     CureCheck.OwnedBy _,
                     DataCheck.LossAccepted _,
+                    DataCheck.DeletionAccepted _,
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.ServesOrDenies _,
                     RecoveryCheck.StartedWith _,

@@ -218,6 +218,12 @@ public record Plan(
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
+    /// Whether the plan is one for `accept data loss`.
+    public boolean givesUpData() {
+        return acceptedLoss().isPresent()
+                || steps.stream().anyMatch(step -> step.after() instanceof DataCheck.DeletionAccepted);
+    }
+
     /// Returns the break that the plan ends without a repair, if it is one for `accept data loss`.
     public Optional<DataCheck.LossAccepted> acceptedLoss() {
         return steps.stream()

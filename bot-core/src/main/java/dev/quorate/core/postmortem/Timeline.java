@@ -224,6 +224,7 @@ final class Timeline {
                     RunEvent.Spilled _,
                     RunEvent.Stopped _,
                     RunEvent.Skipped _,
+                    RunEvent.KeysDeleted _,
                     RunEvent.Parked _,
                     RunEvent.Diagnosed _ -> {}
         }

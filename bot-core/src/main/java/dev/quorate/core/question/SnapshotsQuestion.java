@@ -3,7 +3,9 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestoreChoice;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
@@ -121,7 +123,6 @@ record SnapshotsQuestion() implements Question {
                             + ". First check whether a less drastic repair is possible:",
                     "diagnose");
         }
-        // `save snapshot` would say that a deletion was meant.
         var missing = new MissingDataRestores(Survey.of(seen));
         var rescue = missing.findBeforeBreak()
                 .map(best -> "preview " + best.command().typed());
@@ -133,12 +134,14 @@ record SnapshotsQuestion() implements Question {
             return Reports.endWithCommand(
                     rows, "The cluster may lack data that it had. To see what brings it back:", "diagnose");
         }
-        var withKeys = missing.findBeforeDeletion();
+        var withKeys = KeyLoss.in(seen)
+                .flatMap(KeyLoss::restoreKeys)
+                .or(() -> missing.findBeforeDeletion().map(RestoreReach::restoreKeys));
         if (withKeys.isPresent()) {
             return Reports.endWithCommand(
                     rows,
                     "If the deletion was not intended, see which keys would come back:",
-                    "preview " + withKeys.get().restoreKeys().typed());
+                    "preview " + withKeys.get().typed());
         }
         return Reports.endWithCommand(rows, "To take one now:", "save snapshot");
     }

@@ -8,7 +8,8 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
-import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -99,10 +100,11 @@ public final class LineageReader {
                 new RecordedSnapshotUses(
                         builder.savedSnapshots,
                         builder.restoredSnapshot,
-                        builder.lossAccepted,
+                        builder.givenUp,
                         Stream.concat(builder.settled.stream(), returned.stream())
                                 .max(Instant::compareTo),
-                        builder.deletions));
+                        builder.deletions,
+                        List.of()));
         return lineage.withStops(findStops(runs)).with(stored.trail(findRetirements(runs)));
     }
 
@@ -135,9 +137,9 @@ public final class LineageReader {
         private Set<ClusterId> currentFamily = new HashSet<>();
         private long highestRevision;
         private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
-        private final List<PlannedDeletion> deletions = new ArrayList<>();
+        private final List<ApprovedDeletion> deletions = new ArrayList<>();
         private Optional<String> restoredSnapshot = Optional.empty();
-        private Optional<Instant> lossAccepted = Optional.empty();
+        private final List<GivenUpHistory> givenUp = new ArrayList<>();
         private Optional<Instant> settled = Optional.empty();
 
         void add(PastRun run) {
@@ -158,6 +160,7 @@ public final class LineageReader {
             heldDownHosts.addAll(run.hostsHeldDown());
             savedSnapshots.putAll(run.snapshots().saved());
             deletions.addAll(run.snapshots().deletions());
+            givenUp.addAll(run.snapshots().givenUp());
             highestRevision = Math.max(highestRevision, run.revision());
         }
 
@@ -170,9 +173,8 @@ public final class LineageReader {
 
         /// The cluster with the new id has the deletions of the present one, up to the revision from which it goes on.
         private void carryDeletions(ClusterId id, long revision) {
-            deletions.replaceAll(one -> one.cluster().equals(idHistory.getLast()) && one.revision() <= revision
-                    ? new PlannedDeletion(id, one.revision(), one.keys(), one.created(), one.lastOfRun())
-                    : one);
+            deletions.replaceAll(one ->
+                    one.cluster().equals(idHistory.getLast()) && one.revision() <= revision ? one.carriedTo(id) : one);
         }
 
         private void addRestore(PastRun run) {
@@ -195,12 +197,12 @@ public final class LineageReader {
         private void addAcceptance(PastRun run) {
             if (run.isDone()) {
                 run.replaced().ifPresent(this::addServingId);
+                // The cluster repeats the later revisions, and an intended deletion among them would hide a real one.
+                var lastShared = run.snapshots().givenUp().getFirst().lastShared();
+                deletions.removeIf(one -> one.revision() > lastShared);
+                carryDeletions(run.id(), lastShared);
                 currentFamily.add(run.id());
                 setCurrentId(run.id());
-                lossAccepted = Optional.of(run.at());
-                // The cluster may repeat revisions, and a planned deletion among them would hide a real one. The plan
-                // does not name the revision from which the cluster goes on, so none is kept.
-                deletions.clear();
             }
         }
 

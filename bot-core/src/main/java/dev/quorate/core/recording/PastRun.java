@@ -11,9 +11,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
-import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.keys.KeyFolder;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -27,10 +25,7 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +34,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// What one run says about the past of its cluster.
 ///
@@ -72,7 +65,6 @@ record PastRun(
         String name,
         Outcome outcome,
         Stops stops) {
-    private static final Logger LOG = LoggerFactory.getLogger(PastRun.class);
 
     /// `begun` are the hosts that it keeps stopped on request. On the `ended` ones, it has tried to start etcd or to
     /// set its data aside, and on the `started` ones the former. `retired` are those that it takes out.
@@ -116,7 +108,7 @@ record PastRun(
         var suffixes = plan.actions(Action.SetAside.class).map(Action.SetAside::suffix);
         var isLeftServing = leavesMajorityStarted(run) || wasStartedByOthers(run, entries);
         return new PastRun(
-                findSnapshotUses(run, kind),
+                findSnapshotUses(run, kind, entries),
                 kind,
                 plan.onlyStops() ? new ClusterId(0) : plan.clusterId(),
                 findReplacedId(plan),
@@ -360,7 +352,7 @@ record PastRun(
                 .orElse(0);
     }
 
-    private static RecordedSnapshotUses findSnapshotUses(RunProgress run, Kind kind) {
+    private static RecordedSnapshotUses findSnapshotUses(RunProgress run, Kind kind, List<RunEntry> entries) {
         var plan = run.plan();
         var purpose = kind == Kind.RESTORE
                 ? Provenance.Purpose.BEFORE_RESTORE
@@ -375,22 +367,9 @@ record PastRun(
                         .map(Action.SendSnapshot::fileName)
                         .map(path -> path.substring(path.lastIndexOf('/') + 1))
                         .findFirst(),
+                RecordedDeletions.findGivenUp(run).stream().toList(),
                 Optional.empty(),
-                Optional.empty(),
-                readDeletions(plan));
-    }
-
-    /// The record names the run's journal, and only that has the revisions. Without it, the deletions count as
-    /// anybody's.
-    private static List<PlannedDeletion> readDeletions(Plan plan) {
-        var deletions = new ArrayList<PlannedDeletion>();
-        for (var action : plan.actions(Action.OnKeys.class).toList()) {
-            try {
-                deletions.addAll(KeyFolder.listDeletions(Path.of(action.path()), plan.clusterId()));
-            } catch (IOException e) {
-                LOG.warn("the journal of {} cannot be read: {}", action.path(), e.toString());
-            }
-        }
-        return deletions;
+                RecordedDeletions.listApproved(run, entries),
+                List.of());
     }
 }

@@ -89,6 +89,7 @@ public final class RevisionTracker {
     private final HistoryMarks marks;
     private final Outbox outbox;
     private final ClientTracker clients;
+    private final DeletionTracker deletions;
     private final LineageReader lineages;
     private final Clock clock;
 
@@ -100,6 +101,7 @@ public final class RevisionTracker {
         marks = new HistoryMarks(store);
         outbox = store.outbox();
         clients = new ClientTracker(store.outbox(), clock);
+        deletions = new DeletionTracker(store.outbox());
         this.lineages = lineages;
         this.clock = clock;
     }
@@ -119,7 +121,8 @@ public final class RevisionTracker {
     /// observation that already has a sighting is a poll of the watch, with that of the poll before. It also adds
     /// the cluster's clients.
     public ClusterState addHistoryAndSave(ClusterState seen, ClusterReader cluster) {
-        return clients.addClients(checkAndAddPast(seen, cluster), cluster.etcd(), isPoll(seen));
+        var checked = deletions.update(checkAndAddPast(seen, cluster), cluster.etcd());
+        return clients.addClients(checked, cluster.etcd(), isPoll(seen));
     }
 
     private ClusterState checkAndAddPast(ClusterState seen, ClusterReader cluster) {
@@ -344,7 +347,8 @@ public final class RevisionTracker {
     private Memory recall(Inventory cluster) {
         var runs = lineages.readPastRuns(cluster.name());
         var trail = marks.readTrail(cluster.name());
-        var lineage = LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()), trail);
+        var lineage = deletions.addNotes(
+                LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()), trail), cluster.name());
         var replacement = findLast(runs, PastRun::replacesHistory);
         var stored = marks.readBreak(cluster.name());
         var lastBreak = stored.flatMap(MarkText::toLostHistory);

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Verdict;
@@ -48,6 +49,13 @@ public sealed interface RunEvent {
     record Acted(Mark mark, List<String> notes) implements RunEvent {
         public Acted {
             notes = List.copyOf(notes);
+        }
+    }
+
+    /// The step has deleted keys in these transactions, and nobody is to take that for an accident.
+    record KeysDeleted(Mark mark, List<PlannedDeletion> deletions) implements RunEvent {
+        public KeysDeleted {
+            deletions = List.copyOf(deletions);
         }
     }
 

@@ -127,7 +127,7 @@ final class RunProgressBuilder {
             case RunEvent.Verified event -> applyVerified(event);
             case RunEvent.Failed(var at, var why, var acted) ->
                 failAt(at, acted ? RunProgress.StepPhase.ACTED_IN_VAIN : RunProgress.StepPhase.FAILED, why);
-            case RunEvent.Diagnosed _ -> {}
+            case RunEvent.Diagnosed _, RunEvent.KeysDeleted _ -> {}
             case RunEvent.Rebooted(_, var host, var boot) -> applyReboot(host, boot);
             case RunEvent.NeedsPerson(var why, var offered) -> haltIn(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {

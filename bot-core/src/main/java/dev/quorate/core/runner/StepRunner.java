@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.recording.RecordedDeletions;
 import dev.quorate.core.recording.RunEvidenceStore;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
@@ -244,6 +245,7 @@ public final class StepRunner implements AutoCloseable {
             case ActionExecutor.Sent(var result) -> {
                 result.view().ifPresent(view -> observer.rememberHostView(view, answer.at()));
                 journal.flush(mark);
+                recordDeletions(attempt);
                 if (result.outcome() instanceof CallOutcome.Refused) {
                     journal.finishStep(mark);
                 }
@@ -275,6 +277,7 @@ public final class StepRunner implements AutoCloseable {
             notNowPauses.onMemberStarted();
         }
         journal.finishStep(mark);
+        recordDeletions(attempt);
         var kept = history.checkAfterSuccess(run.progress(), attempt, seen);
         if (kept.orElse(null) instanceof Verdict.Not(var why, _)) {
             return carryOut(
@@ -303,6 +306,17 @@ public final class StepRunner implements AutoCloseable {
         var healthy = seen.exam().certificates().healthyHosts().size();
         var quorum = new Quorum(voters, Math.min(voters, healthy));
         return quorum.holds() ? quorum : new Quorum(0, 0);
+    }
+
+    /// Another bot has the audit record, but not the journal of the keys.
+    private void recordDeletions(StepAttempt attempt) {
+        if (attempt.action().as(Action.OnKeys.class).isPresent()) {
+            var deletions =
+                    RecordedDeletions.listUnrecorded(plan, run.recorder().entries(run.id()));
+            if (!deletions.isEmpty()) {
+                run.recorder().append(run.id(), new RunEvent.KeysDeleted(attempt.mark(), deletions));
+            }
+        }
     }
 
     private StepOutcome record(RunEvent event) {

@@ -121,7 +121,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                         + known.held().orElseThrow() + ".",
                 "I never delete " + quoteName(snapshot) + ". "
                         + (isDeletion
-                                ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
+                                ? "If the deletion was intended, ask " + BotCommand.ACCEPT_DATA_LOSS
                                         + ". I will then stop recommending the old snapshot."
                                 : "If you restored or emptied the cluster on purpose, no action is needed."),
                 suggestQuestion(isDeletion || known.history().precedesBreak() ? "snapshots" : "diagnose"));

@@ -2,6 +2,8 @@ package dev.quorate.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// An import has created 600 keys from revision 100 on, and an approved run has deleted them at 801 and 802.
 class IntendedDeletionsTest {
     private static final ClusterId RESTORED = new ClusterId(9);
-    private static final List<PlannedDeletion> REVERT = List.of(
+    private static final List<ApprovedDeletion> REVERT = List.of(
             new PlannedDeletion(Scene.CLUSTER, 801, 300, 100, 802),
             new PlannedDeletion(Scene.CLUSTER, 802, 300, 400, 802));
     private static final Lineage LINEAGE = new Lineage(
@@ -25,7 +27,7 @@ class IntendedDeletionsTest {
             0,
             Set.of(),
             Map.of(),
-            new RecordedSnapshotUses(Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), REVERT));
+            new RecordedSnapshotUses(Map.of(), Optional.empty(), List.of(), Optional.empty(), REVERT, List.of()));
 
     private final IntendedDeletions intended = new IntendedDeletions(LINEAGE);
 
@@ -46,7 +48,7 @@ class IntendedDeletionsTest {
 
     @Test
     void the_revert_alone_is_no_loss() {
-        assertThat(findSuspect(fall(800, 645, 801, 345), new KeyCount(830, 73), Optional.empty()))
+        assertThat(findSuspect(intended, fall(800, 645, 801, 345), new KeyCount(830, 73), Optional.empty()))
                 .isEmpty();
     }
 
@@ -54,18 +56,9 @@ class IntendedDeletionsTest {
     void a_queue_that_drains_after_the_revert_is_no_deletion_in_bulk() {
         var revert = fall(790, 1000, 801, 700);
 
-        assertThat(findSuspect(revert, new KeyCount(1200, 8), Optional.of(revert)))
+        assertThat(findSuspect(intended, revert, new KeyCount(1200, 8), Optional.of(revert)))
                 .map(KeyFall::isInBulk)
                 .contains(false);
-    }
-
-    @Test
-    void the_watch_keeps_no_note_of_the_revert_that_could_replace_an_earlier_one() {
-        var revert = fall(800, 645, 801, 345);
-        var history = new KeyHistory(new KeyCount(802, 45), 0, Optional.of(revert));
-
-        assertThat(KeyLoss.confirmFall(revert, observe(history))).contains(revert);
-        assertThat(KeyLoss.confirmFall(revert, observe(history).with(LINEAGE))).isEmpty();
     }
 
     @Test
@@ -82,7 +75,13 @@ class IntendedDeletionsTest {
                         0,
                         Set.of(),
                         Map.of(),
-                        new RecordedSnapshotUses(Map.of(), Optional.of("source.db"))));
+                        new RecordedSnapshotUses(
+                                Map.of(),
+                                Optional.of("source.db"),
+                                List.of(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of())));
 
         assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 900, seen)).isTrue();
         assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 901, seen)).isFalse();
@@ -114,30 +113,45 @@ class IntendedDeletionsTest {
         var both = fall(800, 645, 833, 0);
         var accident = fall(832, 75, 833, 0);
 
-        assertThat(findSuspect(both, both.after(), Optional.of(accident))).contains(accident);
-        assertThat(findSuspect(both, both.after(), Optional.empty())).contains(fall(802, 45, 833, 0));
+        assertThat(findSuspect(intended, both, both.after(), Optional.of(accident)))
+                .contains(accident);
+        assertThat(findSuspect(intended, both, both.after(), Optional.empty())).contains(fall(802, 45, 833, 0));
     }
 
     @Test
-    void a_requested_snapshot_confirms_only_what_was_deleted_before_it() {
+    void an_acceptance_covers_only_what_was_deleted_before_it() {
+        var accepted = accept(new AcceptedDeletion(Scene.CLUSTER, 910, 100, 100));
         var purge = fall(900, 1000, 901, 100);
         var accident = fall(950, 110, 951, 3);
-        var saved = new Snapshot(Scene.AT, "/saved.db", 1, "sum", 910)
-                .with(Provenance.OF_A_PLAN.withPurpose(Provenance.Purpose.REQUESTED));
-        var counted = saved.with(saved.provenance().withKeyCount(new KeyCount(910, 100)));
 
-        for (var snapshot : List.of(saved, counted)) {
-            assertThat(findSuspect(purge, new KeyCount(920, 100), Optional.of(purge), snapshot))
-                    .isEmpty();
-            assertThat(findSuspect(purge, accident.after(), Optional.of(accident), snapshot))
-                    .contains(accident);
-        }
+        assertThat(findSuspect(accepted, purge, new KeyCount(920, 100), Optional.of(purge)))
+                .isEmpty();
+        assertThat(findSuspect(accepted, purge, accident.after(), Optional.of(accident)))
+                .contains(accident);
     }
 
-    private Optional<KeyFall> findSuspect(KeyFall fall, KeyCount now, Optional<KeyFall> last, Snapshot... snapshots) {
-        var catalog = new SnapshotCatalog(List.of(snapshots), Optional.empty(), LINEAGE, Scene.AT);
-        return intended.findSuspectPart(
-                fall, new KeyHistory(now, 0, Optional.of(fall), false, last, Optional.empty()), Scene.CLUSTER, catalog);
+    @ParameterizedTest
+    @CsvSource({"1100, 1000, 110, 110, 10", "1100, 1000, 510, 10, 10", "90, 80, 110, 110, 80"})
+    void keys_with_a_lease_are_not_taken_for_those_that_an_acceptance_has_left(
+            long keys, long unleased, long keysLeft, long unleasedLeft, long expected) {
+        var count = new KeyCount(900, keys, OptionalLong.of(unleased), OptionalLong.of(unleased));
+
+        assertThat(accept(new AcceptedDeletion(Scene.CLUSTER, 910, keysLeft, unleasedLeft))
+                        .subtractFrom(count, Optional.of(Scene.CLUSTER))
+                        .permanent())
+                .hasValue(expected);
+    }
+
+    private static IntendedDeletions accept(AcceptedDeletion deletion) {
+        var uses = new RecordedSnapshotUses(
+                Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(deletion), List.of());
+        return new IntendedDeletions(new Lineage(LINEAGE.had(), LINEAGE.own(), 0, Set.of(), Map.of(), uses));
+    }
+
+    private static Optional<KeyFall> findSuspect(
+            IntendedDeletions known, KeyFall fall, KeyCount now, Optional<KeyFall> last) {
+        return known.findSuspectPart(
+                fall, new KeyHistory(now, 0, Optional.of(fall), false, last, Optional.empty()), Scene.CLUSTER);
     }
 
     private static KeyFall fall(long from, long had, long to, long has) {

@@ -4,8 +4,10 @@ import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Plans;
@@ -85,6 +87,8 @@ public final class SampleRuns {
             case "rebooted" ->
                 List.of(
                         new RunEvent.Repeated(Mark.forward(3), 2),
+                        new RunEvent.KeysDeleted(
+                                Mark.forward(3), List.of(new PlannedDeletion(new ClusterId(7), 9, 2, 5, 9))),
                         new RunEvent.Rebooted(Mark.forward(3), Plans.HOST, "other"),
                         new RunEvent.Diagnosed(
                                 List.of(Findings.codes().getFirst().on(Plans.HOST, "10.0.1.2 is unwell."))));

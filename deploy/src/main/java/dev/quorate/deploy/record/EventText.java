@@ -85,6 +85,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.RetryAsked(var person, var account) -> describePerson(person, account) + " asked to retry";
             case RunEvent.AbortAsked(var person, var account) ->
                 describePerson(person, account) + " asked to abort; the steps that can be undone are undone next";
+            case RunEvent.KeysDeleted(var mark, var deletions) ->
+                mark + " deleted keys up to revision " + deletions.getLast().revision();
             case RunEvent.Skipped(var mark) -> mark + " skipped";
             case RunEvent.Parked(var left) -> "Quorate was shut down cleanly" + detailSuffix(left);
             case RunEvent.Recovered(var where) -> "Quorate picked up the run again" + detailSuffix(where);

@@ -152,6 +152,7 @@ public final class RunHistory {
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
                     RunEvent.Skipped _,
+                    RunEvent.KeysDeleted _,
                     RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> "run";
@@ -186,6 +187,7 @@ public final class RunHistory {
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
                     RunEvent.Skipped _,
+                    RunEvent.KeysDeleted _,
                     RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> Optional.empty();

@@ -93,6 +93,7 @@ final class HaltingJournal implements AuditRecord {
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
                     RunEvent.Skipped _,
+                    RunEvent.KeysDeleted _,
                     RunEvent.Parked _,
                     RunEvent.Recovered _ -> kind;
         };

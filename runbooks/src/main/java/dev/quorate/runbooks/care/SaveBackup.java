@@ -1,27 +1,19 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
-import java.util.Set;
 
 /// Saves a snapshot. It holds every secret of the cluster, so it takes two people like any other plan.
 public final class SaveBackup extends BuiltInRunbook {
     public SaveBackup() {
         super("save-snapshot", "save snapshot", "save a verified snapshot on my machine");
-    }
-
-    @Override
-    public Set<Detail> details() {
-        return Set.of(Detail.KEY_HISTORY);
     }
 
     @Override
@@ -43,13 +35,6 @@ public final class SaveBackup extends BuiltInRunbook {
 
     private static Remarks listRemarks(ClusterState seen) {
         var remarks = new Remarks.Builder();
-        KeyLoss.in(seen)
-                .ifPresent(loss -> remarks.add(
-                        Remark.Kind.WARNING,
-                        "Most keys were deleted after revision "
-                                + loss.before().revision()
-                                + ". This snapshot confirms that as intended, and I will stop reporting it."
-                                + " If it was a mistake, ask `changes` for the command that undoes it."));
         new V2Backups(seen)
                 .adviseBackup()
                 .ifPresent(how -> remarks.add(Remark.Kind.AFTERWARDS, "This snapshot lacks the v2 keys. " + how));

@@ -11,6 +11,8 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
@@ -20,8 +22,10 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
@@ -30,13 +34,26 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
-/// Ends a break in the cluster's history without a repair. It changes nothing in etcd or on a host: the approved run
-/// in the audit record is what closes the break.
+/// Ends a loss without a repair: a break in the cluster's history, or else its mass deletions. It changes nothing in
+/// etcd or on a host: the approved run in the audit record is what ends the loss.
 public final class AcceptDataLoss extends BuiltInRunbook {
+    private static final String CHANGES_NOTHING =
+            "This plan changes nothing in etcd, and deletes no snapshot and no backup.";
+    private static final Remark SAVE_KEPT_DATA = Remark.of(
+            Remark.Kind.REMINDER,
+            "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");
+
     public AcceptDataLoss() {
-        super("accept-data-loss", "accept data loss", "go on without the lost writes");
+        super("accept-data-loss", "accept data loss", "go on without the lost writes or the deleted keys");
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.KEY_HISTORY);
     }
 
     @Override
@@ -56,12 +73,12 @@ public final class AcceptDataLoss extends BuiltInRunbook {
             return refusals.refuseUnclearCluster(seen);
         }
         var open = seen.lineage().continuity().openBreak();
-        if (open.isEmpty()) {
+        var deletions = KeyLoss.listIn(seen);
+        if (open.isEmpty() && deletions.isEmpty()) {
             return refusals.refuse(
                     RefusalCode.NOTHING_TO_DO,
-                    "I have recorded no loss that is still open.",
-                    Remedy.unlessDiagnosed(
-                            "If clients deleted keys on purpose, ask " + BotCommand.SAVE_SNAPSHOT + "."));
+                    "I know of no lost data and no mass deletion.",
+                    Remedy.unlessDiagnosed("If you miss keys, `changes` lists the deletions that I can see."));
         }
         if (DataComparison.of(seen, health) instanceof DataComparison.Different different) {
             return refusals.refuse(
@@ -70,15 +87,15 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                             + different.describeDetails() + ".",
                     different.remedy());
         }
-        var check = new DataCheck.LossAccepted(
-                open.get().lost().cluster(), open.get().latest());
         var step = new Step(
                 "Record that the lost data is given up",
                 Risk.DESTRUCTIVE,
                 ask.cluster().value(),
-                new Check.Anything(),
+                open.<Check>map(lost -> new RecoveryCheck.Reached(findLastShared(lost, health)))
+                        .orElseGet(Check.Anything::new),
                 new Action.Look(),
-                check,
+                open.<Check>map(lost -> new DataCheck.LossAccepted(lost.lost().cluster(), lost.latest()))
+                        .orElseGet(() -> acceptDeletions(deletions)),
                 new Undo.NotNeeded(),
                 30);
         return new Plan(
@@ -93,8 +110,37 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                 Fingerprint.of(seen),
                 Arithmetic.of(health),
                 List.of(),
-                remarks(open.get(), new Copies(seen, health)),
+                open.map(lost -> remarks(lost, new Copies(seen, health))).orElseGet(() -> describeDeletions(deletions)),
                 List.of(step));
+    }
+
+    /// What is known of the deletions up to this revision stays true.
+    private static long findLastShared(HistoryBreak open, ClusterHealth.Clear health) {
+        var present = Math.min(open.found().revision(), health.revision());
+        return Math.min(open.fork().firstLost() - 1, Math.max(open.fork().lastShared(), present));
+    }
+
+    /// Only a snapshot from after the last deletion tells how many of the keys that are left have a lease.
+    private static Check acceptDeletions(List<KeyLoss> losses) {
+        var now = losses.getFirst().history().now();
+        var unleased = losses.stream()
+                .map(loss -> loss.fall().after())
+                .max(Comparator.comparingLong(KeyCount::revision))
+                .filter(after -> after.unleased().isPresent())
+                .map(after -> after.unleased().getAsLong() + Math.max(0, now.keys() - after.keys()));
+        return new DataCheck.DeletionAccepted(now.revision(), now.keys(), unleased.orElse(now.keys()));
+    }
+
+    private static Remarks describeDeletions(List<KeyLoss> losses) {
+        var remarks = new Remarks.Builder();
+        for (var loss : losses) {
+            var cure = loss.restoreKeys()
+                    .map(command -> " If that was a mistake, deny this plan and ask " + command + ".");
+            remarks.add(Remark.Kind.DATA_RISK, loss.describe() + "." + cure.orElse(""));
+        }
+        remarks.add(CHANGES_NOTHING);
+        remarks.add(SAVE_KEPT_DATA);
+        return remarks.build();
     }
 
     private static Remarks remarks(HistoryBreak open, Copies copies) {
@@ -143,11 +189,9 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         Remark.Kind.DATA_RISK,
                         "My change log has the lost data up to " + reach.describe()
                                 + ". I will no longer advise restoring it."));
-        remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
+        remarks.add(CHANGES_NOTHING);
         remarks.add(Remark.Kind.AFTERWARDS, new ClientRestarts(seen.lineage().clients()).advise());
-        remarks.add(
-                Remark.Kind.REMINDER,
-                "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");
+        remarks.add(SAVE_KEPT_DATA);
         return remarks.build();
     }
 }

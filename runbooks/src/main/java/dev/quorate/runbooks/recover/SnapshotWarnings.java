@@ -132,7 +132,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
 
     private Optional<String> warnOfUndoneRuns() {
         var lineage = seen.lineage();
-        var keys = lineage.snapshots().deletions().stream()
+        var keys = lineage.snapshots().plannedDeletions().stream()
                 .filter(one -> one.removesKeysOf(
                         restoredRevision(), snapshot.provenance().cluster(), lineage))
                 .mapToLong(PlannedDeletion::keys)

@@ -92,7 +92,7 @@ record DataNight(
         /// A script imports twice as many keys as there are, and people undo that with the command of `changes`.
         REVERTED_IMPORT,
 
-        /// People delete most keys on purpose, and confirm that with `save snapshot`.
+        /// People delete most keys on purpose, and confirm that with `accept data loss`.
         PURGE,
 
         /// People ask for `restart members`.

@@ -134,7 +134,7 @@ final class DataOperator {
         switch (step) {
             case REVERTED_IMPORT -> revertImport();
             case PURGE -> {
-                runOrdinary("save snapshot");
+                runOrdinary("accept data loss");
                 var _ = room.takeCalls();
             }
             case RESTART -> runOrdinary("restart members");

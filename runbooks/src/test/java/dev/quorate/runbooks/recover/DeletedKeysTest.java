@@ -86,18 +86,29 @@ class DeletedKeysTest {
     }
 
     @Test
-    void a_requested_snapshot_confirms_the_deletion_and_its_card_says_so() throws InterruptedException {
-        assertThat(bot.answer("alice", "preview save snapshot"))
-                .contains("after revision 42", "confirms that as intended");
-
+    void a_requested_snapshot_only_saves_and_an_acceptance_ends_the_report() throws InterruptedException {
         finishes("save snapshot");
+        assertThat(bot.answer("alice", "diagnose")).contains("needs attention", "restore keys * from 42");
+        assertThat(bot.answer("alice", "preview accept data loss"))
+                .contains("deleted after revision 42", "deny this plan and ask `restore keys * from 42`");
+
+        finishes("accept data loss");
+        bot.dieAndReturn();
 
         assertThat(bot.answer("alice", "diagnose")).contains("is healthy").doesNotContain("deleted", "restore keys");
+        assertThat(bot.answer("alice", "preview accept data loss")).contains("I know of no lost data");
     }
 
     @Test
-    void it_is_a_note_after_a_day_and_forgotten_after_a_week() throws InterruptedException {
+    void a_reported_deletion_does_not_end_with_time_or_a_restart() throws InterruptedException {
         assertThat(bot.answer("alice", "health")).contains("needs attention");
+        bot.clock.pause(Duration.ofDays(30));
+        bot.dieAndReturn();
+        assertThat(bot.answer("alice", "health")).contains("needs attention", "were deleted");
+    }
+
+    @Test
+    void a_deletion_that_is_old_when_the_bot_first_sees_it_is_a_note() throws InterruptedException {
         bot.clock.pause(Duration.ofHours(25));
         assertThat(bot.answer("alice", "health")).contains("is healthy", "were deleted");
         bot.clock.pause(Duration.ofDays(7));
@@ -156,7 +167,14 @@ class DeletedKeysTest {
         var restored = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/restored.db", 20_512, "ab".repeat(32), 30)
                 .with(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)));
         var accepted = Optional.of(Scene.AT.minusSeconds(600)).filter(_ -> isGivenUp);
-        var uses = new RecordedSnapshotUses(Map.of(), Optional.of(restored.fileName()), accepted);
+        var uses = new RecordedSnapshotUses(
+                Map.of(),
+                Optional.of(restored.fileName()),
+                accepted.map(at -> new RecordedSnapshotUses.GivenUpHistory(at, 0)).stream()
+                        .toList(),
+                accepted,
+                List.of(),
+                List.of());
         var fall = new KeyFall(new KeyCount(400, 300), new KeyCount(401, 12));
         var history = new KeyHistory(new KeyCount(410, 12), 0, Optional.of(fall));
         var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));

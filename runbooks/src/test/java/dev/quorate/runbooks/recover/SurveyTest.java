@@ -268,7 +268,13 @@ final class SurveyTest {
     /// The snapshot has revision 5000. Then the cluster was emptied, and went on up to this revision.
     private static ClusterState acceptedLossAt(long revision) {
         var seen = down(at(revision), EMPTY, EMPTY).snapshot(snapshot(5000)).state();
-        var uses = new RecordedSnapshotUses(Map.of(), Optional.empty(), Optional.of(Scene.AT.minusSeconds(300)));
+        var uses = new RecordedSnapshotUses(
+                Map.of(),
+                Optional.empty(),
+                List.of(new RecordedSnapshotUses.GivenUpHistory(Scene.AT.minusSeconds(300), 0)),
+                Optional.of(Scene.AT.minusSeconds(300)),
+                List.of(),
+                List.of());
         return seen.with(Optional.of(new Sighting(Scene.CLUSTER, revision, revision + 9, Scene.AT.minusSeconds(60))))
                 .with(new Lineage(List.of(Scene.CLUSTER), Set.of(Scene.CLUSTER), 5000, Set.of(), Map.of(), uses));
     }

@@ -112,15 +112,16 @@ final class KeeperFaultsTest {
     }
 
     @Test
-    void only_a_requested_snapshot_says_that_a_deletion_was_meant() {
+    void only_an_acceptance_says_that_a_deletion_was_meant() {
         bot.periods(1);
         cluster.keys = 30;
         bot.periods(3);
         bot.planSaves(Provenance.Purpose.BEFORE_REPAIR);
+        bot.planSaves(Provenance.Purpose.REQUESTED);
         bot.periods(1);
         assertThat(bot.answer("snapshots")).contains("`latest` asks");
 
-        bot.planSaves(Provenance.Purpose.REQUESTED);
+        bot.acceptsDeletion();
 
         assertThat(bot.answer("snapshots")).doesNotContain("`latest` asks");
     }

@@ -12,6 +12,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Sighting;
@@ -143,15 +145,26 @@ final class RecordingBot implements AutoCloseable {
         }
     }
 
-    /// People accept a break with `accept data loss`, and a deletion with `save snapshot`.
+    /// People approve `accept data loss`. After a deletion they save a snapshot too, as its card asks.
     void acceptLoss() {
+        var uses = lineage.snapshots();
         if (!knowsOfBreak()) {
+            var left = etcd.data.count();
+            var deletions = new ArrayList<>(uses.deletions());
+            deletions.add(new AcceptedDeletion(
+                    etcd.id, left.revision(), left.keys(), left.unleased().orElseThrow()));
+            record(
+                    new RecordedSnapshotUses(
+                            uses.saved(), uses.restored(), uses.givenUp(), uses.settled(), deletions, List.of()),
+                    lineage.continuity());
             save(Provenance.Purpose.REQUESTED);
             return;
         }
-        var uses = lineage.snapshots();
-        var now = Optional.of(clock.now());
-        record(new RecordedSnapshotUses(uses.saved(), uses.restored(), now, now), Continuity.unchecked());
+        var givenUp = List.of(new GivenUpHistory(clock.now(), 0));
+        record(
+                new RecordedSnapshotUses(
+                        uses.saved(), uses.restored(), givenUp, Optional.of(clock.now()), List.of(), List.of()),
+                Continuity.unchecked());
     }
 
     /// Does what the plan would: it saves the data of a cluster that serves, and gives the new one another id.
@@ -168,7 +181,13 @@ final class RecordingBot implements AutoCloseable {
         etcd.id = new ClusterId(clock.now().getEpochSecond());
         var settled = closesBreak ? Optional.of(clock.now()) : uses.settled();
         record(
-                new RecordedSnapshotUses(uses.saved(), Optional.of(source.fileName()), uses.lossAccepted(), settled),
+                new RecordedSnapshotUses(
+                        uses.saved(),
+                        Optional.of(source.fileName()),
+                        uses.givenUp(),
+                        settled,
+                        uses.deletions(),
+                        List.of()),
                 closesBreak ? Continuity.unchecked() : lineage.continuity());
     }
 
@@ -179,7 +198,8 @@ final class RecordingBot implements AutoCloseable {
         var saved = new HashMap<>(uses.saved());
         saved.put(name, purpose);
         record(
-                new RecordedSnapshotUses(saved, uses.restored(), uses.lossAccepted(), uses.settled()),
+                new RecordedSnapshotUses(
+                        saved, uses.restored(), uses.givenUp(), uses.settled(), uses.deletions(), List.of()),
                 lineage.continuity());
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.plan.Action;
@@ -106,9 +107,20 @@ final class SnapshottingBot {
                 new RecordedSnapshotUses(
                         saved,
                         lineage.snapshots().restored(),
-                        Optional.empty(),
-                        lineage.snapshots().settled()));
+                        List.of(),
+                        lineage.snapshots().settled(),
+                        List.of(),
+                        List.of()));
         return name;
+    }
+
+    void acceptsDeletion() {
+        var uses = lineage.snapshots();
+        var accepted = new AcceptedDeletion(cluster.id, cluster.revision, cluster.keys, cluster.keys);
+        record(
+                lineage.had(),
+                new RecordedSnapshotUses(
+                        uses.saved(), uses.restored(), List.of(), uses.settled(), List.of(accepted), List.of()));
     }
 
     /// As the plan does: a new id, and a jump of the revision.
@@ -123,7 +135,12 @@ final class SnapshottingBot {
         record(
                 Stream.concat(lineage.had().stream(), Stream.of(cluster.id)).toList(),
                 new RecordedSnapshotUses(
-                        lineage.snapshots().saved(), Optional.of(name), Optional.empty(), Optional.of(clock.now())));
+                        lineage.snapshots().saved(),
+                        Optional.of(name),
+                        List.of(),
+                        Optional.of(clock.now()),
+                        List.of(),
+                        List.of()));
     }
 
     private void record(List<ClusterId> had, RecordedSnapshotUses uses) {

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -27,7 +26,7 @@ public final class DeletedKeysDetector implements Detector {
             "etcd is healthy, but all or most keys are gone.",
             "A client deleted them.",
             "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot. `changes` prints a"
-                    + " `revert keys` command for each deletion.");
+                    + " `revert keys` command for each deletion. If it was intended, `accept data loss`.");
 
     @Override
     public List<Code> codes() {
@@ -44,7 +43,7 @@ public final class DeletedKeysDetector implements Detector {
         var before = loss.before();
         var counts = before.keys() + " keys at revision " + before.revision() + ", " + now.keys() + " at revision "
                 + now.revision();
-        return DELETED.inCluster(describeDeletion(loss) + ", " + describeHistory(loss) + ".")
+        return DELETED.inCluster(loss.describe() + ", " + describeHistory(loss) + ".")
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(loss.seen().at(), counts))
                 .meaning(describeImpact(loss))
@@ -56,13 +55,6 @@ public final class DeletedKeysDetector implements Detector {
         return Stream.of(adviseRestoreOfKeys(loss), adviseRestoreOfCluster(loss))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    private static String describeDeletion(KeyLoss loss) {
-        var had = loss.before().keys();
-        var left = loss.history().now().keys();
-        return (left == 0 ? "All " + had : had - left + " of " + had) + " keys were deleted after revision "
-                + loss.before().revision();
     }
 
     private static String describeHistory(KeyLoss loss) {
@@ -78,41 +70,43 @@ public final class DeletedKeysDetector implements Detector {
             sentences.add("The next compaction removes them from there. " + BotCommand.FREE_SPACE
                     + " compacts the history, and so does Kubernetes every five minutes.");
         }
+        var command = loss.restoreKeys();
         if (!loss.isAbrupt()) {
-            sentences.add(
-                    "This may be normal, for example if leases expired or a queue was emptied. If it is not, `changes`"
-                            + " prints the commands that undo the deletions."
-                            + (loss.isInHistory() ? " Ask before the next compaction." : ""));
-        } else if (RestoreReach.before(loss).isEmpty()) {
+            sentences.add("This may be normal, for example if a queue was emptied. If it is not, "
+                    + command.map(restore -> restore + " brings the keys back, and ")
+                            .orElse("")
+                    + "`changes` prints a command for each deletion."
+                    + (loss.isInHistory() ? " Ask before the next compaction." : ""));
+        } else if (RestoreReach.before(loss).isEmpty() && (loss.isInHistory() || command.isEmpty())) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
-        if (loss.isNews()) {
-            sentences.add("If the deletion was intended, " + BotCommand.SAVE_SNAPSHOT + " ends this warning.");
+        if (loss.isAbrupt()) {
+            sentences.add("If the deletion was intended, " + BotCommand.ACCEPT_DATA_LOSS + " ends this report.");
         }
         return sentences.toString();
     }
 
-    /// A finding is public, so it names no prefix. The log knows best where the deletion began.
+    /// A finding is public, so it names no prefix.
     private static Optional<Cure> adviseRestoreOfKeys(KeyLoss loss) {
-        var reach = RestoreReach.before(loss);
-        if (loss.isInHistory() && reach.filter(RestoreReach::endsAtDeletion).isEmpty()) {
-            return Optional.of(restoreKeys(
-                    loss, "etcd's history.", Long.toString(loss.before().revision())));
-        }
-        return reach.map(found ->
-                restoreKeys(loss, describeSource(found, loss), found.command().object()));
-    }
-
-    private static Cure restoreKeys(KeyLoss loss, String source, String when) {
         var limit = exceedsLimit(loss)
                 ? " One plan takes at most " + DeletedKeys.MAX_KEYS + " keys, so ask for one prefix at a time."
                 : "";
-        return new Cure.Command(
-                "Bring the keys back from " + source
-                        + " No member stops, and no key is overwritten. `*` means all keys,"
-                        + " also any that were deleted on purpose since. To undo less, ask `changes`, which prints a"
-                        + " `revert keys` command for each deletion." + limit,
-                BotCommand.restoreKeys(KeyPattern.ALL, when));
+        return loss.restoreKeys()
+                .map(command -> new Cure.Command(
+                        "Bring the keys back from " + describeSource(command, loss)
+                                + " No member stops, and no key is overwritten. `*` means all keys,"
+                                + " also any that were deleted on purpose since. To undo less, ask `changes`, which"
+                                + " prints a `revert keys` command for each deletion." + limit,
+                        command));
+    }
+
+    private static String describeSource(BotCommand command, KeyLoss loss) {
+        var reach =
+                RestoreReach.before(loss).filter(found -> found.restoreKeys().equals(command));
+        if (reach.isPresent() && (reach.get().endsAtDeletion() || !loss.isInHistory())) {
+            return describeSource(reach.get(), loss);
+        }
+        return loss.isInHistory() ? "etcd's history." : "the history in my first snapshot after the deletion.";
     }
 
     private static String describeSource(RestoreReach reach, KeyLoss loss) {
@@ -124,7 +118,10 @@ public final class DeletedKeysDetector implements Detector {
     }
 
     private static boolean exceedsLimit(KeyLoss loss) {
-        return loss.before().keys() - loss.history().now().keys() > DeletedKeys.MAX_KEYS;
+        return loss.before().keys()
+                        - Math.min(
+                                loss.fall().after().keys(), loss.history().now().keys())
+                > DeletedKeys.MAX_KEYS;
     }
 
     private static Optional<Cure> adviseRestoreOfCluster(KeyLoss loss) {

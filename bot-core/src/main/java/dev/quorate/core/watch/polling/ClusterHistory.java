@@ -306,13 +306,12 @@ public final class ClusterHistory {
         return 4 * uncounted.orElse(0) > had.keys();
     }
 
-    synchronized Optional<KeyFall> massDeletion() {
-        return deletion.map(Past.Deletion::fall).filter(KeyFall::isInBulk);
+    synchronized Optional<Past.Deletion> lastDeletion() {
+        return deletion;
     }
 
     synchronized void noteDeletion(Instant at, KeyFall fall) {
-        deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
-                .or(() -> lastKeyCount.map(now -> new Past.Deletion(at, now.cluster(), fall)));
+        deletion = lastKeyCount.map(now -> new Past.Deletion(at, now.cluster(), fall));
         var change = "from " + fall.before().keys() + " to " + fall.after().keys();
         addEvent(at, "The number of keys fell " + change + ".");
     }

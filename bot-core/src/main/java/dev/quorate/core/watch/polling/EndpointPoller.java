@@ -9,9 +9,11 @@ import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -194,10 +196,11 @@ public final class EndpointPoller {
         history.addObservation(read, sampled);
         history.noteLeaderAndAlarms(read);
         lastHistoryCheck = environment.clock().elapsed();
-        var seen = withPast(read.with(revisions.lastSighting()));
         if (sampled) {
-            noteDeletion(seen);
+            noteDeletion(read);
         }
+        var deletion = new Past(Map.of(), List.of(), history.lastDeletion());
+        var seen = withPast(read.with(revisions.lastSighting()).with(read.exam().after(deletion)));
         var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
         peerCertificates.update(seen, lastHistoryCheck);
         return toResult(seen, findings, signature, findDefragmenting(seen));
@@ -227,7 +230,7 @@ public final class EndpointPoller {
                 defragmenting,
                 planned,
                 losses,
-                history.massDeletion(),
+                history.lastDeletion().map(Past.Deletion::fall).filter(KeyFall::isInBulk),
                 findRemovedPods(seen));
     }
 

@@ -1,0 +1,173 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.ChangeLogState.Deletion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Decides which falls in the number of keys are losses. A fall takes more than half of at least 20 keys. It shows in
+/// etcd's history, in the watch's metrics, or between two counts of snapshots. The first row that fits decides:
+///
+/// | The keys                                                            | Verdict   |
+/// |---------------------------------------------------------------------|-----------|
+/// | went with a lease or a Kubernetes namespace                         | nothing   |
+/// | were deleted with approval, as [IntendedDeletions] tells            | nothing   |
+/// | are back                                                            | nothing   |
+/// | went in bulk, which is ten or more for each revision                | a warning |
+/// | were seen to go one by one, or had only just come                   | a note    |
+/// | went unseen, and nine tenths are gone                               | a warning |
+/// | went unseen                                                         | a note    |
+///
+/// A warning is stored once it was reported, and then stays until one of the first three rows fits. Anything else is
+/// forgotten after a week.
+record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
+    private static final Duration ONE_SITTING = Duration.ofMinutes(1);
+
+    /// The keys that the cluster had at one time. `left` is that count without the intended deletions.
+    private record Count(Instant at, KeyCount all, KeyCount left) {}
+
+    /// The warnings come first. Of two sources that show the same deletion, the more exact one counts.
+    List<KeyLoss> listLosses() {
+        var watched = seen.exam().past().deletion().stream()
+                .filter(then -> KeyLoss.isInHistoryOf(
+                        health.id(), then.cluster(), then.at(), then.fall().after(), seen))
+                .map(Past.Deletion::fall);
+        var observed = Stream.concat(
+                        Stream.of(history.fall(), history.earlier()).flatMap(Optional::stream), watched)
+                .flatMap(fall -> findSuspectPart(fall).stream())
+                .filter(fall -> fall.before().isHalvedAt(history.now()))
+                .toList();
+        var noticed = KeyLoss.listNoticed(health.id(), seen).reversed().stream()
+                .flatMap(note -> findSuspectPart(note.fall()).stream());
+        var losses = new ArrayList<KeyLoss>();
+        Stream.concat(
+                        Stream.concat(observed.stream(), noticed).map(fall -> toLoss(fall, fall.isInBulk())),
+                        listCounted(observed).stream())
+                .filter(loss -> !loss.isForgotten())
+                .sorted(Comparator.comparing(loss -> !loss.isAbrupt()))
+                .forEachOrdered(loss -> {
+                    if (losses.stream().noneMatch(known -> known.fall().overlaps(loss.fall()))) {
+                        losses.add(loss);
+                    }
+                });
+        return losses;
+    }
+
+    /// Returns the falls between the counts whose keys were never there again, the newest first.
+    private List<KeyLoss> listCounted(List<KeyFall> observed) {
+        var now = history.now();
+        var counts = listCounts();
+        var losses = new ArrayList<KeyLoss>();
+        var next = now;
+        for (var at = 0; at < counts.size(); at++) {
+            var count = counts.get(at);
+            var had = count.left();
+            var neverReturned = counts.subList(0, at).stream().allMatch(one -> had.isHalvedAt(one.left()));
+            if (had.isMostlyGoneAt(now) && (neverReturned || losses.isEmpty())) {
+                var after = had.isMostlyGoneAt(next) ? next : now;
+                // A count at a lower revision than an older one is from a time when the cluster had lost its data.
+                var hadLasted = counts.subList(at + 1, counts.size()).stream()
+                        .map(Count::left)
+                        .max(Comparator.comparingLong(KeyCount::revision))
+                        .map(earlier -> earlier.isHalvedAt(now))
+                        .orElse(true);
+                var isAbrupt = had.permanent().isPresent() && isAbrupt(had, after, hadLasted, observed);
+                findSuspectPart(new KeyFall(count.all(), after)).ifPresent(fall -> losses.add(toLoss(fall, isAbrupt)));
+            }
+            next = had;
+        }
+        return losses;
+    }
+
+    /// The last four rows of the table. Two counts alone cannot tell a deletion in bulk among many other writes.
+    private boolean isAbrupt(KeyCount before, KeyCount after, boolean hadLasted, List<KeyFall> observed) {
+        var log = seen.schedule().changeLog();
+        var bulks = listLogged(new KeyFall(before, after), log.deletions().stream(), seen).stream()
+                .filter(Deletion::isInBulk)
+                .toList();
+        if (bulks.stream().anyMatch(one -> 2 * one.keys() > before.keys())) {
+            return true;
+        }
+        var isLogged = log.findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
+                .anyMatch(span -> span.last().revision() >= after.revision());
+        var wentOneByOne = (isLogged && bulks.isEmpty() && !before.fellInBulkTo(after))
+                || observed.stream().anyMatch(fall -> !fall.isInBulk() && !before.isHalvedAt(fall.before()));
+        return hadLasted && !wentOneByOne && before.isLostAt(after);
+    }
+
+    /// The newest comes first. Keys that have come back count too, because they may go again before the next snapshot.
+    private List<Count> listCounts() {
+        var intended = new IntendedDeletions(seen.lineage());
+        var counts = new ArrayList<Count>();
+        KeyLoss.listOwnSnapshots(seen, health.id())
+                .forEach(one -> one.keyCount()
+                        .ifPresent(all -> counts.add(new Count(
+                                one.at(),
+                                all,
+                                intended.subtractFrom(all, one.provenance().cluster())))));
+        for (var note : seen.lineage().snapshots().noticed()) {
+            var all = note.returned().orElse(null);
+            if (all != null && KeyLoss.isInHistoryOf(health.id(), note.cluster(), note.at(), all, seen)) {
+                var newer = counts.stream().takeWhile(one -> one.at().isAfter(note.at()));
+                counts.add(
+                        (int) newer.count(),
+                        new Count(note.at(), all, intended.subtractFrom(all, Optional.of(note.cluster()))));
+            }
+        }
+        counts.removeIf(one -> one.all().revision() > history.now().revision());
+        return counts;
+    }
+
+    private Optional<KeyFall> findSuspectPart(KeyFall fall) {
+        return new IntendedDeletions(seen.lineage()).findSuspectPart(fall, history, health.id());
+    }
+
+    private KeyLoss toLoss(KeyFall fall, boolean isAbrupt) {
+        return new KeyLoss(seen, health, history, fall, isAbrupt);
+    }
+
+    /// Returns the logged deletion with which a fall began:
+    ///
+    /// 1. If one bulk has taken most keys, those that went one by one were a queue, and are left out.
+    /// 2. So is each that has less than a tenth of the keys, unless it is a bulk and more follow within a minute.
+    /// 3. Of the rest it is the first that was never undone, or else the last.
+    static Optional<Deletion> findStart(KeyFall fall, ChangeLogState.Span span, ClusterState seen) {
+        var all = listLogged(fall, seen.schedule().changeLog().deletionsIn(span), seen);
+        var hasBulk = all.stream()
+                .anyMatch(one -> one.isInBulk() && one.keys() > fall.after().keys());
+        var parts = all.stream().filter(one -> one.isInBulk() || !hasBulk).toList();
+        var had = fall.before();
+        var lost = hasBulk
+                ? parts.stream().mapToLong(Deletion::keys).max().orElseThrow()
+                : Math.min(had.keys() - fall.after().keys(), had.unleased().orElse(had.keys()));
+        var large = parts.stream()
+                .filter(one -> 10 * countSitting(one, parts) >= lost)
+                .toList();
+        return large.stream()
+                .filter(one -> one.undoneUntil() == 0)
+                .findFirst()
+                .or(() -> large.reversed().stream().findFirst());
+    }
+
+    private static long countSitting(Deletion first, List<Deletion> all) {
+        return all.stream()
+                .filter(one -> one.equals(first)
+                        || (first.isInBulk()
+                                && one.before() > first.before()
+                                && one.at().isBefore(first.at().plus(ONE_SITTING))))
+                .mapToLong(Deletion::keys)
+                .sum();
+    }
+
+    private static List<Deletion> listLogged(KeyFall fall, Stream<Deletion> logged, ClusterState seen) {
+        var intended = new IntendedDeletions(seen.lineage());
+        return logged.filter(one -> one.last() > fall.before().revision()
+                        && one.before() < fall.after().revision())
+                .filter(one -> !intended.includes(one))
+                .toList();
+    }
+}

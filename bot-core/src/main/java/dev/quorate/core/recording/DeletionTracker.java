@@ -1,0 +1,142 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.RecordedSnapshotUses.NoticedDeletion;
+import dev.quorate.core.history.KeySpace;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Remembers each mass deletion that the bot has reported, so that no compaction, restart or age ends the report.
+/// Other keys may take the place of the deleted ones, so it takes a sample of their names to see that they are back.
+record DeletionTracker(Outbox store) {
+    private static final Logger LOG = LoggerFactory.getLogger(DeletionTracker.class);
+    private static final int MAX_NOTES = 8;
+    private static final Duration READ_DEADLINE = Duration.ofSeconds(1);
+    private static final String COUNT = " (\\d{1,18}) (\\d{1,18})";
+    private static final Pattern LINE = Pattern.compile(
+            "(?m)^(\\d{1,15}) (\\p{XDigit}{1,16})" + COUNT + COUNT + " keys=([\\p{XDigit},]*)(?: back" + COUNT + ")?$");
+
+    Lineage addNotes(Lineage lineage, ClusterName cluster) {
+        var text = store.metadata(HistoryMarks.OWNER, keyOf(cluster)).orElse("");
+        return lineage.withNoticed(
+                LINE.matcher(text).results().map(DeletionTracker::parse).toList());
+    }
+
+    /// Notes which keys are back, and which deletions are new. While a break is open, the counts are of other data.
+    ClusterState update(ClusterState seen, EtcdReader etcd) {
+        var now = KeyLoss.history(seen).map(KeyHistory::now).orElse(null);
+        if (now == null
+                || !(seen.health() instanceof ClusterHealth.Clear health)
+                || seen.lineage().continuity().openBreak().isPresent()) {
+            return seen;
+        }
+        var stored = seen.lineage().snapshots().noticed();
+        var notes = new ArrayList<>(stored);
+        notes.replaceAll(note -> note.returned().isEmpty() && isBack(note.fall(), now, seen, health, etcd)
+                ? new NoticedDeletion(seen.at(), health.id(), note.fall(), Optional.of(countReturned(now, note.fall())))
+                : note);
+        var checked = seen.with(seen.lineage().withNoticed(notes));
+        var open = KeyLoss.listNoticed(health.id(), checked);
+        notes.removeIf(note -> note.returned().isEmpty() && !open.contains(note));
+        for (var loss : KeyLoss.listIn(checked).reversed()) {
+            var fall = new KeyFall(
+                    loss.before(), loss.fall().after(), true, loss.fall().sample());
+            var same = open.stream().filter(note -> note.fall().overlaps(fall)).toList();
+            var isBetter = !fall.sample().isEmpty()
+                    && same.stream().allMatch(note -> note.fall().sample().isEmpty());
+            if (loss.isNews() && (same.isEmpty() || isBetter)) {
+                notes.removeAll(same);
+                notes.add(new NoticedDeletion(seen.at(), health.id(), fall, Optional.empty()));
+            }
+        }
+        var kept = notes.subList(Math.max(0, notes.size() - MAX_NOTES), notes.size());
+        if (!kept.equals(stored)) {
+            save(seen.name(), kept);
+        }
+        return seen.with(seen.lineage().withNoticed(kept));
+    }
+
+    /// The count may be older than the deletion, and a member that does not answer shows no return.
+    private static boolean isBack(
+            KeyFall fall, KeyCount now, ClusterState seen, ClusterHealth.Clear health, EtcdReader etcd) {
+        if (fall.before().isHalvedAt(now)
+                || now.revision() < Math.min(fall.after().revision(), health.revision())) {
+            return false;
+        }
+        return fall.sample().isEmpty()
+                || (seen.findHealthyVoter(health)
+                                        .flatMap(url -> etcd.readKeys(
+                                                url, READ_DEADLINE, keys -> keys.read(fall.sample(), KeySpace.NOW)))
+                                        .orElse(null)
+                                instanceof KeySpace.Lookup.Found(var found)
+                        && 2 * found.size() > fall.sample().size());
+    }
+
+    /// The deleted keys had no lease, and nothing is known of any others.
+    private static KeyCount countReturned(KeyCount now, KeyFall fall) {
+        var permanent = OptionalLong.of(
+                Math.min(now.keys(), fall.before().keys() - fall.after().keys()));
+        return new KeyCount(now.revision(), now.keys(), permanent, permanent);
+    }
+
+    private void save(ClusterName cluster, List<NoticedDeletion> notes) {
+        var text = notes.stream().map(DeletionTracker::format).collect(Collectors.joining("\n"));
+        try {
+            store.markDelivered(HistoryMarks.OWNER, List.of(), Map.of(keyOf(cluster), text));
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("the deletions in {} are not stored yet: {}", cluster, e.getMessage());
+        }
+    }
+
+    private static String keyOf(ClusterName cluster) {
+        return "deletions/" + cluster;
+    }
+
+    private static String format(NoticedDeletion note) {
+        var fall = note.fall();
+        return note.at().toEpochMilli() + " " + note.cluster() + format(fall.before()) + format(fall.after())
+                + " keys=" + String.join(",", fall.sample())
+                + note.returned().map(count -> " back" + format(count)).orElse("");
+    }
+
+    private static String format(KeyCount count) {
+        return " " + count.revision() + " " + count.keys();
+    }
+
+    private static NoticedDeletion parse(MatchResult line) {
+        var sample = line.group(7).isEmpty()
+                ? List.<String>of()
+                : List.of(line.group(7).split(",", -1));
+        var fall = new KeyFall(parseCount(line, 3), parseCount(line, 5), true, sample);
+        return new NoticedDeletion(
+                Instant.ofEpochMilli(Long.parseLong(line.group(1))),
+                ClusterId.parse(line.group(2)).orElseThrow(),
+                fall,
+                Optional.ofNullable(line.group(8)).map(_ -> countReturned(parseCount(line, 8), fall)));
+    }
+
+    private static KeyCount parseCount(MatchResult line, int group) {
+        return new KeyCount(Long.parseLong(line.group(group)), Long.parseLong(line.group(group + 1)));
+    }
+}
