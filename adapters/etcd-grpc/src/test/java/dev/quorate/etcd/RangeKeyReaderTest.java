@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,21 @@ final class RangeKeyReaderTest {
         delete("/");
         fill("/sessions/", 50, grant(2));
         revoke(2);
-        assertThat(fall()).contains(new KeyFall(new KeyCount(4, 600), new KeyCount(5, 0), true));
+        var found = fall().orElseThrow();
+        assertThat(found).isEqualTo(new KeyFall(new KeyCount(4, 600), new KeyCount(5, 0), true, found.sample()));
+        assertThat(found.sample()).isNotEmpty().allMatch(key -> key.startsWith("2f636f6e6669672f"), "of /config/");
+    }
+
+    @Test
+    void keys_that_go_one_by_one_count_unless_they_had_leases() {
+        fill("/config/", 40, 0);
+        LongStream.rangeClosed(1, 60).forEach(lease -> put(List.of("/sessions/" + lease), grant(lease)));
+        LongStream.rangeClosed(1, 60).forEach(this::revoke);
+        assertThat(fall()).isEmpty();
+
+        IntStream.range(0, 200).forEach(_ -> put(List.of("/config/0"), 0));
+        IntStream.range(10, 40).forEach(number -> delete("/config/" + number));
+        assertThat(fall().map(KeyFall::isInBulk)).contains(false);
     }
 
     @Test

@@ -187,6 +187,20 @@ class DataNightsTest {
     }
 
     @Test
+    void a_revert_stays_intended_when_a_later_rollback_is_accepted() {
+        var verdict = DataOperator.play(DataNight.draw(1277000113));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
+    @Test
+    void keys_that_are_deleted_again_after_a_restore_come_back_from_the_second_deletion() {
+        var verdict = DataOperator.play(DataNight.draw(1277000122));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
+    @Test
     void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
         var verdict = DataOperator.play(DataNight.draw(1615000019));
 

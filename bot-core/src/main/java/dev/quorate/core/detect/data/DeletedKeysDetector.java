@@ -73,8 +73,7 @@ public final class DeletedKeysDetector implements Detector {
         var command = loss.restoreKeys();
         if (!loss.isAbrupt()) {
             sentences.add("This may be normal, for example if a queue was emptied. If it is not, "
-                    + command.map(restore -> restore + " brings the keys back, and ")
-                            .orElse("")
+                    + (command.isPresent() ? "`snapshots` shows how to bring all keys back, and " : "")
                     + "`changes` prints a command for each deletion."
                     + (loss.isInHistory() ? " Ask before the next compaction." : ""));
         } else if (RestoreReach.before(loss).isEmpty() && (loss.isInHistory() || command.isEmpty())) {
