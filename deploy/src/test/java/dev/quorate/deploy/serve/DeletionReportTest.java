@@ -1,0 +1,113 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.testing.Await;
+import java.nio.file.Files;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// When the report of a mass deletion begins and ends, with a real etcd.
+@Tag("slow")
+@Tag("programs")
+final class DeletionReportTest extends ServedKeysFixture {
+    private static final String SNAPSHOTS = "snapshots: {every: 6h}";
+
+    @Test
+    void a_snapshot_that_is_saved_after_the_deletion_brings_the_keys_back_after_a_compaction() throws Exception {
+        startEtcd();
+        put("/routes/", 60);
+        var wanted = read("/routes/");
+        delete("/routes/");
+        startBot("");
+        assertThat(diagnose()).contains("All 60 keys were deleted");
+
+        approve(say("alice", "save snapshot"));
+        client.compact(put("/other/", 3));
+        restartBot("");
+
+        assertThat(follow(diagnose())).contains("I restored 60 keys");
+        assertThat(read("/routes/")).isEqualTo(wanted);
+        assertThat(diagnose()).doesNotContain("were deleted");
+    }
+
+    @Test
+    void other_keys_do_not_make_up_for_the_deleted_ones() throws Exception {
+        startEtcd();
+        var before = put("/routes/", 60);
+        delete("/routes/");
+        startBot("");
+        assertThat(diagnose()).contains("were deleted");
+
+        put("/new/", 100);
+        var answer = diagnose();
+
+        assertThat(answer).contains("needs attention", "All 60 keys were deleted after revision " + before);
+        follow(answer);
+        assertThat(diagnose()).doesNotContain("were deleted");
+    }
+
+    @Test
+    void a_second_deletion_is_reported_after_the_first_was_accepted() throws Exception {
+        startEtcd();
+        put("/routes/", 30);
+        put("/archive/", 100);
+        delete("/archive/");
+        startBot("");
+
+        assertThat(approve(say("alice", "accept data loss because it was meant")))
+                .contains("done");
+        assertThat(diagnose()).doesNotContain("were deleted");
+        delete("/routes/");
+
+        assertThat(follow(diagnose())).contains("I restored 30 keys");
+    }
+
+    @Test
+    void a_loop_that_deletes_three_quarters_is_a_note_that_leads_to_the_keys() throws Exception {
+        startEtcd();
+        put("/routes/", 80);
+        startBot(SNAPSHOTS);
+        Await.until("the count of the snapshot", () -> say("alice", "snapshots").contains("80 keys"));
+        IntStream.range(20, 80).forEach(number -> delete("/routes/" + number));
+        client.compact(client.revision());
+
+        assertThat(diagnose()).contains("is healthy", "60 of 80 keys were deleted", "`snapshots` shows");
+        assertThat(follow(say("alice", "snapshots"))).contains("I restored 60 keys");
+    }
+
+    @Test
+    void a_bot_without_the_journal_of_a_revert_knows_that_it_was_intended() throws Exception {
+        startEtcd();
+        var before = put("/routes/", 10);
+        var imported = put("/wrong/", 60);
+        startBot("");
+        assertThat(approve(say("alice", "revert keys /wrong/ from " + before + " to " + imported + " because it was wrong")))
+                .contains("I reverted 60 keys");
+
+        assertThat(listFiles("keys", ".journal")).isNotEmpty();
+        for (var file : listFiles("keys", "")) {
+            Files.delete(file);
+        }
+        restartBot("");
+
+        assertThat(diagnose()).contains("is healthy").doesNotContain("were deleted");
+    }
+
+    private void restartBot(String settings) {
+        bot.close();
+        startBot(settings);
+    }
+
+    private String diagnose() {
+        return say("alice", "diagnose");
+    }
+
+    private String follow(String answer) {
+        var command = Pattern.compile("restore keys \\* from [\\w.-]+").matcher(answer);
+        assertThat(command.find()).as(answer).isTrue();
+        return approve(say("alice", command.group()));
+    }
+}
