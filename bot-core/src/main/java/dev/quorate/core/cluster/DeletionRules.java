@@ -33,8 +33,8 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
     /// The warnings come first. Of two sources that show the same deletion, the more exact one counts.
     List<KeyLoss> listLosses() {
         var watched = seen.exam().past().deletion().stream()
-                .filter(then -> KeyLoss.isInHistoryOf(
-                        health.id(), then.cluster(), then.at(), then.fall().after(), seen))
+                .filter(then ->
+                        isOwn(then.cluster(), then.at(), then.fall().after().revision()))
                 .map(Past.Deletion::fall);
         var observed = Stream.concat(
                         Stream.of(history.fall(), history.earlier()).flatMap(Optional::stream), watched)
@@ -72,6 +72,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                 // A count at a lower revision than an older one is from a time when the cluster had lost its data.
                 var hadLasted = counts.subList(at + 1, counts.size()).stream()
                         .map(Count::left)
+                        .filter(earlier -> earlier.revision() <= had.revision())
                         .max(Comparator.comparingLong(KeyCount::revision))
                         .map(earlier -> earlier.isHalvedAt(now))
                         .orElse(true);
@@ -86,17 +87,30 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
     /// The last four rows of the table. Two counts alone cannot tell a deletion in bulk among many other writes.
     private boolean isAbrupt(KeyCount before, KeyCount after, boolean hadLasted, List<KeyFall> observed) {
         var log = seen.schedule().changeLog();
-        var bulks = listLogged(new KeyFall(before, after), log.deletions().stream(), seen).stream()
+        var fall = new KeyFall(before, after);
+        var own = log.deletions().stream().filter(one -> isOwn(one.cluster(), one.at(), one.last()));
+        var bulks = listLogged(fall, own, seen.lineage()).stream()
                 .filter(Deletion::isInBulk)
                 .toList();
         if (bulks.stream().anyMatch(one -> 2 * one.keys() > before.keys())) {
             return true;
         }
-        var isLogged = log.findSpansWith(new RestorePoint.AtRevision(before.revision())).stream()
-                .anyMatch(span -> span.last().revision() >= after.revision());
-        var wentOneByOne = (isLogged && bulks.isEmpty() && !before.fellInBulkTo(after))
-                || observed.stream().anyMatch(fall -> !fall.isInBulk() && !before.isHalvedAt(fall.before()));
+        var wentOneByOne = isLoggedOneByOne(fall, log, seen.lineage())
+                || observed.stream().anyMatch(one -> !one.isInBulk() && !before.isHalvedAt(one.before()));
         return hadLasted && !wentOneByOne && before.isLostAt(after);
+    }
+
+    /// Whether the change log has all revisions of the fall, and no deletion in bulk among them.
+    static boolean isLoggedOneByOne(KeyFall fall, ChangeLogState log, Lineage lineage) {
+        return !fall.isInBulk()
+                && log.findSpansWith(new RestorePoint.AtRevision(fall.before().revision())).stream()
+                        .anyMatch(span -> span.last().revision() >= fall.after().revision()
+                                && listLogged(fall, log.deletionsIn(span), lineage).stream()
+                                        .noneMatch(Deletion::isInBulk));
+    }
+
+    private boolean isOwn(ClusterId cluster, Instant at, long revision) {
+        return KeyLoss.isInHistoryOf(health.id(), cluster, at, revision, seen);
     }
 
     /// The newest comes first. Keys that have come back count too, because they may go again before the next snapshot.
@@ -111,7 +125,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                                 intended.subtractFrom(all, one.provenance().cluster())))));
         for (var note : seen.lineage().snapshots().noticed()) {
             var all = note.returned().orElse(null);
-            if (all != null && KeyLoss.isInHistoryOf(health.id(), note.cluster(), note.at(), all, seen)) {
+            if (all != null && isOwn(note.cluster(), note.at(), all.revision())) {
                 var newer = counts.stream().takeWhile(one -> one.at().isAfter(note.at()));
                 counts.add(
                         (int) newer.count(),
@@ -136,7 +150,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
     /// 2. So is each that has less than a tenth of the keys, unless it is a bulk and more follow within a minute.
     /// 3. Of the rest it is the first that was never undone, or else the last.
     static Optional<Deletion> findStart(KeyFall fall, ChangeLogState.Span span, ClusterState seen) {
-        var all = listLogged(fall, seen.schedule().changeLog().deletionsIn(span), seen);
+        var all = listLogged(fall, seen.schedule().changeLog().deletionsIn(span), seen.lineage());
         var hasBulk = all.stream()
                 .anyMatch(one -> one.isInBulk() && one.keys() > fall.after().keys());
         var parts = all.stream().filter(one -> one.isInBulk() || !hasBulk).toList();
@@ -163,8 +177,8 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                 .sum();
     }
 
-    private static List<Deletion> listLogged(KeyFall fall, Stream<Deletion> logged, ClusterState seen) {
-        var intended = new IntendedDeletions(seen.lineage());
+    private static List<Deletion> listLogged(KeyFall fall, Stream<Deletion> logged, Lineage lineage) {
+        var intended = new IntendedDeletions(lineage);
         return logged.filter(one -> one.last() > fall.before().revision()
                         && one.before() < fall.after().revision())
                 .filter(one -> !intended.includes(one))

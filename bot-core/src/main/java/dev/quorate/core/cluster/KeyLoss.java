@@ -104,14 +104,19 @@ public record KeyLoss(
                         < note.fall().after().revision())
                 .filter(note -> note.returned().isEmpty()
                         && isInHistoryOf(
-                                cluster, note.cluster(), note.at(), note.fall().after(), seen))
+                                cluster,
+                                note.cluster(),
+                                note.at(),
+                                note.fall().after().revision(),
+                                seen))
                 .toList();
     }
 
-    /// Like the next, for a count of that time. People may have given up that history since.
-    static boolean isInHistoryOf(ClusterId cluster, ClusterId then, Instant at, KeyCount count, ClusterState seen) {
-        return isInHistoryOf(cluster, then, count.revision(), seen)
-                && !seen.lineage().snapshots().isGivenUp(at, count.revision());
+    /// Like the next, for a revision of that time. The cluster may have left that history since.
+    static boolean isInHistoryOf(ClusterId cluster, ClusterId then, Instant at, long revision, ClusterState seen) {
+        return isInHistoryOf(cluster, then, revision, seen)
+                && !seen.lineage().snapshots().isGivenUp(at, revision)
+                && !seen.lineage().trail().isInGap(at);
     }
 
     /// Whether a cluster has the writes that one with the id `then` had at this revision. That is the same cluster, or

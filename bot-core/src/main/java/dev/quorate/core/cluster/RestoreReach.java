@@ -127,7 +127,7 @@ public record RestoreReach(
             var lost = one.provenance().keysLost();
             if (lost.isPresent()) {
                 return one.keyCount()
-                        .filter(_ -> !catalog.isLossAccepted(one))
+                        .filter(_ -> !catalog.isExcused(one))
                         .map(had -> new KeyFall(had, new KeyCount(lost.get().revision(), 0)));
             }
         }

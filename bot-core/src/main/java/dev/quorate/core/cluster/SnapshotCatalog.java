@@ -339,8 +339,11 @@ public final class SnapshotCatalog {
     /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one. A drained
     /// backlog is no such wave.
     Snapshot findBeforeFirstLoss(Snapshot one) {
-        return findBeforeFirstLoss(
-                one, good -> olderThan(good).limit(1).noneMatch(before -> KeyCountTrend.isBacklog(good, before)));
+        return findBeforeFirstLoss(one, good -> !isBacklog(good));
+    }
+
+    private boolean isBacklog(Snapshot one) {
+        return olderThan(one).limit(1).anyMatch(before -> KeyCountTrend.isBacklog(one, before));
     }
 
     private Snapshot findBeforeFirstLoss(Snapshot one, Predicate<Snapshot> counts) {
@@ -353,7 +356,7 @@ public final class SnapshotCatalog {
         return listHeldBefore(one)
                 .filter(counts)
                 .filter(good -> lacksDataOf(intended.subtractFrom(one), intended.subtractFrom(good), ofAnyAge)
-                        && !isLossAccepted(good))
+                        && !isExcused(good))
                 .findFirst()
                 .map(good -> KeyCountTrend.pickNewestFull(listHeldForSameLoss(good, one)));
     }
@@ -376,11 +379,18 @@ public final class SnapshotCatalog {
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 
-    /// Whether people have given up what the cluster lost after this held snapshot.
-    public boolean isLossAccepted(Snapshot good) {
+    /// Whether what the cluster lacks of this held snapshot is no loss: people have given it up, or it was a queue.
+    public boolean isExcused(Snapshot good) {
         var lost = good.provenance().keysLost();
         if (lineage.snapshots().isGivenUp(good.at(), good.revision()) || lost.isEmpty()) {
             return lost.isPresent() || isSettled(good);
+        }
+        var drain = good.keyCount()
+                .map(all -> new KeyFall(all, new KeyCount(lost.get().revision(), 0)));
+        if (isBacklog(good)
+                && drain.filter(fall -> DeletionRules.isLoggedOneByOne(fall, log, lineage))
+                        .isPresent()) {
+            return true;
         }
         var had = intended.subtractFrom(good).keyCount();
         return !had.equals(good.keyCount())
@@ -421,7 +431,7 @@ public final class SnapshotCatalog {
     public List<Snapshot> listPreLossSnapshots(Snapshot one) {
         var last = listHeldBefore(one)
                 .limit(1)
-                .filter(good -> good.provenance().keysLost().isEmpty() || !isLossAccepted(good))
+                .filter(good -> good.provenance().keysLost().isEmpty() || !isExcused(good))
                 .flatMap(good -> listHeldForSameLoss(good, one).reversed().stream());
         return Stream.concat(findBeforeLoss(one).stream(), last).distinct().toList();
     }

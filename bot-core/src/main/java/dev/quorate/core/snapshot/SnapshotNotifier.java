@@ -106,7 +106,7 @@ final class SnapshotNotifier {
     void reportHold(Snapshot held) {
         var isReported = isWatched && index.lineage().continuity().openBreak().isPresent();
         var catalog = index.catalog();
-        if (!isReported && !catalog.isSettled(held) && !catalog.isLossAccepted(held)) {
+        if (!isReported && !catalog.isSettled(held) && !catalog.isExcused(held)) {
             tellOnce("held " + held.fileName(), text.snapshotHeld(held));
         }
     }
