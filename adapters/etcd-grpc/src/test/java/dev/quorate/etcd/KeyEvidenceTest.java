@@ -190,6 +190,23 @@ final class KeyEvidenceTest {
         assertThat(seen.compare(evidence)).isEqualTo(Shared.YES);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        the same history                  | a#3 b+70 -b ! c   | YES
+        it is compacted further           | a#3 b+70 -b c !   | UNKNOWN
+        that revision has written a key   | a#3 c c !         | NO
+        it has written an old key again   | a#3 a0 a0 !       | UNKNOWN
+        it has deleted among other keys   | x#3 b+70 -b !     | NO
+        """)
+    void a_deletion_is_confirmed_by_a_compaction_at_its_revision(String what, String second, Shared expected) {
+        seen.play("a#3 b+70 -b");
+        var evidence = seen.renew(KeyEvidence.NONE);
+        try (var other = new Etcd()) {
+            other.play(second);
+            assertThat(other.compare(evidence)).as(what).isEqualTo(expected);
+        }
+    }
+
     @Test
     void no_write_deletion_or_compaction_contradicts_evidence_of_the_same_history() {
         var words = List.of(
@@ -250,8 +267,9 @@ final class KeyEvidenceTest {
     void old_keys_tell_an_emptied_cluster_but_do_not_confirm_an_older_disk() {
         seen.play("a#40 z#5 a#40 -a39 !");
         var stable = seen.ask(keys -> StableKeys.read(KeyEvidence.NONE.oldest(), keys));
-        var first = seen.ask(keys -> KeyEvidence.NONE.orFirstKeys(seen.revision, keys));
+        var first = seen.renew(KeyEvidence.NONE);
         seen.play("lock*3");
+        assertThat(seen.compare(first)).isEqualTo(Shared.YES);
         try (var other = new Etcd()) {
             other.play("a#40");
             assertThat(other.ask(stable::areKeptBy)).isFalse();

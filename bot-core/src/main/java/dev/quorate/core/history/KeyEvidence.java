@@ -61,7 +61,7 @@ public record KeyEvidence(
                 .toList();
         return Optional.of(
                 last.isEmpty()
-                        ? new KeyEvidence(revision, keys, recent, first)
+                        ? new KeyEvidence(revision, keys, recent, first).orFirstKeys(later, member)
                         : new KeyEvidence(changes.getLast().modified(), last, listRecent(changes), first));
     }
 
@@ -83,7 +83,7 @@ public record KeyEvidence(
     }
 
     /// Returns this evidence, or the state of the first few keys if a compaction has left no change to remember.
-    public KeyEvidence orFirstKeys(long at, KeySpace member) {
+    private KeyEvidence orFirstKeys(long at, KeySpace member) {
         if (!keys.isEmpty() || !(member.readPage("00", MAX_KEYS, at) instanceof KeySpace.Lookup.Found(var page))) {
             return this;
         }
@@ -91,7 +91,7 @@ public record KeyEvidence(
                 .map(KeyVersion::key)
                 .filter(key -> key.length() <= MAX_KEY_LENGTH)
                 .toList();
-        return member.read(names, at) instanceof KeySpace.Lookup.Found(var first)
+        return !names.isEmpty() && member.read(names, at) instanceof KeySpace.Lookup.Found(var first)
                 ? new KeyEvidence(at, first, new TreeMap<>(), oldest)
                 : this;
     }
@@ -104,9 +104,11 @@ public record KeyEvidence(
     /// Tells whether this member's history contains the evidence.
     public Shared compareWith(KeySpace member) {
         var shared = keys.isEmpty() ? Shared.UNKNOWN : compareKeys(member);
-        return shared == Shared.UNKNOWN && (hasForeignChange(member) || oldest.isContradictedBy(member))
-                ? Shared.NO
-                : shared;
+        return shared == Shared.UNKNOWN && isContradictedBy(member) ? Shared.NO : shared;
+    }
+
+    private boolean isContradictedBy(KeySpace member) {
+        return hasForeignChange(member) || oldest.isContradictedBy(member);
     }
 
     private Shared compareKeys(KeySpace member) {
@@ -136,22 +138,21 @@ public record KeyEvidence(
     }
 
     /// Only the last write confirms a history, because an older disk has the older keys too. If a compaction has
-    /// taken that write, the member must show the same gap.
+    /// taken that write, the member must show the same gap: a compaction at this very revision, which wrote
+    /// no key.
     private Shared confirmLastWrite(KeySpace member) {
-        if (keys.stream().noneMatch(key -> key.modified() == revision)) {
-            var hasSameGap = member.read(List.of("00"), revision - 1) instanceof KeySpace.Lookup.Unavailable
-                    && member.readChanges(revision, revision).isEmpty();
-            return hasSameGap ? Shared.YES : Shared.UNKNOWN;
-        }
-        var last = keys.getFirst();
-        if (!last.isDeletion()) {
+        var last = keys.stream().filter(key -> key.modified() == revision).findFirst();
+        if (last.isPresent() && !last.get().isDeletion()) {
             return Shared.YES;
         }
-        // A key is also absent from a history that never had it.
-        if (member.read(List.of(last.key()), last.modified() - 1) instanceof KeySpace.Lookup.Found(var before)) {
-            return before.isEmpty() ? Shared.NO : Shared.YES;
+        var name = last.map(KeyVersion::key).orElse("00");
+        if (member.read(List.of(name), revision - 1) instanceof KeySpace.Lookup.Found(var before)) {
+            // A key is also absent from a history that never had it.
+            return last.map(_ -> before.isEmpty() ? Shared.NO : Shared.YES).orElse(Shared.UNKNOWN);
         }
-        return Shared.UNKNOWN;
+        // Only a watch that begins before the compaction learns of it, and does not wait for changes that are gone.
+        var hasSameGap = member.readChanges(revision - 1, revision).stream().allMatch(KeyVersion::isDeletion);
+        return hasSameGap && !isContradictedBy(member) ? Shared.YES : Shared.UNKNOWN;
     }
 
     private Shared compareAfterCompaction(List<KeyVersion> now) {

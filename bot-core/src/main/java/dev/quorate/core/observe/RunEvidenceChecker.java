@@ -30,17 +30,9 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
     public HistoryMark readMark(ClusterState seen, ClusterHealth.Clear health) throws InterruptedException {
         var now = HistoryMark.sight(seen, health);
         var outcome = new HistoryChecker(etcd, clock).check(HistoryMark.of(now), seen, false);
-        if (!(outcome instanceof HistoryChecker.Continues(var mark, _))) {
-            return new HistoryMark(now, health.term(), Set.of(), KeyEvidence.NONE, Optional.empty(), V2Store.OFF);
-        }
-        if (!mark.evidence().keys().isEmpty()) {
-            return mark;
-        }
-        var keys = seen.findHealthyVoter(health)
-                .flatMap(voter ->
-                        etcd.readKeys(voter, DEADLINE, member -> mark.evidence().orFirstKeys(now.revision(), member)))
-                .orElse(mark.evidence());
-        return new HistoryMark(now, mark.term(), mark.servedBy(), keys, Optional.empty(), mark.v2());
+        return outcome instanceof HistoryChecker.Continues(var mark, _)
+                ? mark
+                : new HistoryMark(now, health.term(), Set.of(), KeyEvidence.NONE, Optional.empty(), V2Store.OFF);
     }
 
     public StableKeys readStableKeys(HistoryMark mark, ClusterState seen, ClusterHealth.Clear health) {
