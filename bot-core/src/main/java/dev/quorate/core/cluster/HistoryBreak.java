@@ -69,6 +69,27 @@ public record HistoryBreak(
         return !latest.equals(found.at());
     }
 
+    /// Whether the cluster was seen to have all that this restore has of the lost history. Under an earlier id, what
+    /// goes beyond the source of the last restore was given up.
+    public boolean isShared(RestoreReach reach, ClusterState seen) {
+        var id = reach.snapshot().provenance().cluster().orElse(lost.cluster());
+        if (id.equals(lost.cluster()) || includes(reach, seen)) {
+            return reach.revision() <= fork.lastShared();
+        }
+        var source = seen.lineage().snapshots().restored().flatMap(seen.catalog()::findByName);
+        return seen.lineage().supersedes(lost.cluster(), id)
+                && source.filter(one -> one.revision() <= fork.lastShared()).isPresent();
+    }
+
+    /// Whether this restore leads to a moment of the lost history, also to one from before a change of its id.
+    public boolean includes(RestoreReach reach, ClusterState seen) {
+        return reach.snapshot()
+                .provenance()
+                .cluster()
+                .filter(id -> KeyLoss.isInHistoryOf(lost.cluster(), id, reach.revision(), seen))
+                .isPresent();
+    }
+
     Timeline locate(Snapshot snapshot, Lineage lineage) {
         if (snapshot.isOfAnotherTool()) {
             return Timeline.UNKNOWN;

@@ -161,7 +161,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, otherChats, expiry, clock);
         recorder.beforeChange(votes::voidWaitingPlans);
 
-        var returnedKeys = new ReturnedKeysChecker(revisionTracker, () -> snapshots, clock);
+        var returnedKeys = new ReturnedKeysChecker(revisionTracker, store.auditRecord(), () -> snapshots, clock);
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));

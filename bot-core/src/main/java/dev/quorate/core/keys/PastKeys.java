@@ -1,8 +1,11 @@
 package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.plan.Action;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +67,27 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
     /// Finds the keys of a moment or of a snapshot, which people name with one word.
     public interface Finder {
         <T> T read(String when, Reading<T> reading) throws IOException;
+    }
+
+    /// Returns the keys as later plans have left them, the last of which comes first. People want nothing back that
+    /// they have reverted.
+    public PastKeys after(List<Action.OnKeys> plans) {
+        Source changed = (selection, collector) -> {
+            var named = new KeyNameSet();
+            for (var plan : plans) {
+                try (var file = new KeyFile(Path.of(plan.path()), plan.sha256())) {
+                    for (var number = 0; number < file.size(); number++) {
+                        var change = file.read(number);
+                        var isLast = selection.matches(change.name()) && named.add(change.name());
+                        if (isLast && change.written().isPresent()) {
+                            collector.offerWithValue(change.written().get());
+                        }
+                    }
+                }
+            }
+            source.scan(selection, key -> !named.contains(key), collector::offerWithValue);
+        };
+        return new PastKeys(revision, at, origin, warnings, changed);
     }
 
     Optional<KeyValueFields> read(String key) throws IOException {

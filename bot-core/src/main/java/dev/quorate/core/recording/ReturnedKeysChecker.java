@@ -4,8 +4,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.detect.survey.MissingDataRestores;
@@ -13,15 +11,25 @@ import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,24 +39,27 @@ import org.slf4j.LoggerFactory;
 public final class ReturnedKeysChecker {
     private static final Logger LOG = LoggerFactory.getLogger(ReturnedKeysChecker.class);
 
-    /// An answer and the watch's call wait for the comparison.
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    /// So long an answer and the watch's call wait for a comparison. It then goes on in the background.
+    private static final int WAIT_SECONDS = 3;
 
-    /// A replay first verifies its snapshot and reads its changes, which cannot be cut short.
-    private static final long MAX_BYTES = 256L << 20;
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    private static final long MAX_LOGGED_REVISIONS = 100_000;
-
-    /// The pause after a comparison, in multiples of its own time. That bounds the load on etcd.
+    /// The pause after a comparison, in multiples of its own time, and at most `LIMIT`. That bounds the load on etcd.
     private static final int PAUSE_FACTOR = 20;
 
     private final RevisionTracker tracker;
+    private final AuditRecord audit;
     private final Supplier<SnapshotProvider> snapshots;
     private final Clock clock;
     private final Map<ClusterName, Duration> pausedUntil = new ConcurrentHashMap<>();
 
-    public ReturnedKeysChecker(RevisionTracker tracker, Supplier<SnapshotProvider> snapshots, Clock clock) {
+    /// Each comparison needs memory for the hashes of its keys.
+    private final Semaphore slots = new Semaphore(2);
+
+    public ReturnedKeysChecker(
+            RevisionTracker tracker, AuditRecord audit, Supplier<SnapshotProvider> snapshots, Clock clock) {
         this.tracker = tracker;
+        this.audit = audit;
         this.snapshots = snapshots;
         this.clock = clock;
     }
@@ -62,51 +73,64 @@ public final class ReturnedKeysChecker {
         if (open == null
                 || seen.hosts().isEmpty()
                 || !(seen.health() instanceof ClusterHealth.Clear health)
+                || health.revision() <= 1
                 || began.compareTo(pausedUntil.getOrDefault(seen.name(), began)) < 0) {
             return seen;
         }
-        var reach =
-                new MissingDataRestores(Survey.of(seen)).findToCompare().filter(best -> mayBeBack(best, open, seen));
-        var endpoint = seen.findHealthyVoter(health);
-        if (reach.isEmpty() || endpoint.isEmpty()) {
+        var reach = new MissingDataRestores(Survey.of(seen))
+                .findToCompare()
+                .filter(best -> open.includes(best, seen) && seen.catalog().isOnDisk(best.snapshot()));
+        if (reach.isEmpty() || seen.findHealthyVoter(health).isEmpty() || !slots.tryAcquire()) {
             return seen;
         }
-        try {
-            var comparer = new RestoreComparer(cluster.etcd(), clock, LIMIT);
-            var revision = reach.get().revision();
-            // Under the old id, a later write may just as well have come on top of an older value.
-            var overlap = new RestoreComparer.Overlap(
-                    Math.min(revision, open.fork().firstLost() - 1),
-                    health.id().equals(open.lost().cluster()) ? Long.MAX_VALUE : revision);
-            var keys = read(reach.get(), seen, past -> comparer.compare(past, endpoint.get(), overlap));
-            if (keys.isPresent() && keys.get().isNeedless()) {
-                tracker.noteShared(cluster.inventory(), open, revision);
-                return tracker.addHistoryAndSave(observed, cluster);
-            }
-        } catch (IOException e) {
-            LOG.info("the keys of {} were not compared: {}", seen.name(), IoErrorText.describe(e));
-        } finally {
-            pausedUntil.put(
-                    seen.name(),
-                    clock.elapsed().plus(clock.elapsed().minus(began).multipliedBy(PAUSE_FACTOR)));
-        }
-        return seen;
+        pausedUntil.put(seen.name(), began.plus(LIMIT));
+        Executor thread = clock.isRealTime() ? Thread::startVirtualThread : Runnable::run;
+        var isNeedless = CompletableFuture.supplyAsync(() -> noteIfNeedless(reach.get(), health, seen, cluster), thread)
+                .completeOnTimeout(false, WAIT_SECONDS, TimeUnit.SECONDS)
+                .join();
+        return isNeedless ? tracker.addHistoryAndSave(observed, cluster) : seen;
     }
 
-    /// A cluster with far fewer keys than a snapshot certainly lacks some. The change log may have deleted them too.
-    private static boolean mayBeBack(RestoreReach reach, HistoryBreak open, ClusterState seen) {
-        var snapshot = reach.snapshot();
-        var now = KeyLoss.history(seen).map(KeyHistory::now);
-        var lacksKeys = now.isPresent()
-                && !reach.usesLog()
-                && snapshot.keyCount().filter(had -> had.isHalvedAt(now.get())).isPresent();
-        return !lacksKeys
-                && snapshot.provenance()
-                        .cluster()
-                        .equals(Optional.of(open.lost().cluster()))
-                && snapshot.bytes() <= MAX_BYTES
-                && reach.revision() - snapshot.revision() <= MAX_LOGGED_REVISIONS
-                && seen.catalog().isOnDisk(snapshot);
+    private boolean noteIfNeedless(
+            RestoreReach reach, ClusterHealth.Clear health, ClusterState seen, ClusterReader cluster) {
+        var began = clock.elapsed();
+        try {
+            var open = seen.lineage().continuity().openBreak().orElseThrow();
+            var comparer = new RestoreComparer(cluster.etcd(), clock, LIMIT);
+            var endpoint = seen.findHealthyVoter(health).orElseThrow();
+            // Under the old id, a later write may just as well have come on top of an older value.
+            var overlap = new RestoreComparer.Overlap(
+                    Math.min(reach.revision(), open.fork().firstLost() - 1),
+                    health.id().equals(open.lost().cluster()) ? Long.MAX_VALUE : reach.revision());
+            var plans = listLaterPlans(reach, open, seen.name());
+            var keys = read(reach, seen, past -> comparer.compare(past.after(plans), endpoint, overlap));
+            if (keys.isPresent() && keys.get().isNeedless()) {
+                tracker.noteShared(cluster.inventory(), open, reach);
+                return true;
+            }
+        } catch (IOException | AuditRecord.StoreException e) {
+            LOG.info("the keys of {} were not compared: {}", seen.name(), e.toString());
+        } finally {
+            var pause = clock.elapsed().minus(began).multipliedBy(PAUSE_FACTOR);
+            pausedUntil.put(seen.name(), clock.elapsed().plus(Collections.min(List.of(pause, LIMIT))));
+            slots.release();
+        }
+        return false;
+    }
+
+    /// Lists what runs have done to the keys between the moment of the restore and the loss, the last one first.
+    private List<Action.OnKeys> listLaterPlans(RestoreReach reach, HistoryBreak open, ClusterName cluster) {
+        var lost = open.found().at();
+        return audit.runs(cluster).stream()
+                .map(audit::entries)
+                .takeWhile(entries -> entries.getLast().at().isAfter(reach.at().orElse(lost)))
+                .filter(entries -> entries.getLast().at().isBefore(lost))
+                .map(RunProgress::of)
+                .filter(run -> run.state() == RunState.DONE
+                        && run.plan().clusterId().equals(open.lost().cluster()))
+                .flatMap(run -> run.plan().actions(Action.OnKeys.class))
+                .filter(plan -> Files.exists(Path.of(plan.path())))
+                .toList();
     }
 
     private <T> Optional<T> read(RestoreReach reach, ClusterState seen, PastKeys.Reading<T> reading)

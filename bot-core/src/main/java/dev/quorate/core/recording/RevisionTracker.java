@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
@@ -212,18 +213,23 @@ public final class RevisionTracker {
         var _ = marks.saveTrail(cluster, marks.readTrail(cluster).withoutMachine(host));
     }
 
-    /// Notes that the cluster has all keys and values of the lost history up to this revision. The next check ends the
-    /// break if that is all of it.
-    synchronized void noteShared(Inventory cluster, HistoryBreak compared, long revision) {
+    /// Notes that the cluster has all keys and values of this restore. The next check ends the break if that is all
+    /// of the lost history. The snapshot that began that history stands for the revision to which it was raised.
+    synchronized void noteShared(Inventory cluster, HistoryBreak compared, RestoreReach reach) {
         var memory = recall(cluster);
         var lost = memory.lost()
                 .filter(open -> open.latest().equals(compared.latest()))
                 .orElse(null);
         var mark = memory.mark().orElse(null);
-        if (lost == null || mark == null) {
+        if (lost == null || mark == null || !memory.rebuilding().isEmpty()) {
             return;
         }
-        var shared = lost.sharedUpTo(revision);
+        var source = Optional.of(reach.snapshot().fileName());
+        var shared = lost.sharedUpTo(lineages.readPastRuns(cluster.name()).stream()
+                .filter(run -> run.id().equals(compared.lost().cluster())
+                        && run.snapshots().restored().equals(source))
+                .mapToLong(PastRun::revision)
+                .reduce(reach.revision(), Math::max));
         if (compared.isRepeated() && LossTransition.isRecent(lost, lost.latest())) {
             var gap = new DataTrail.Gap(lost.fork().notBefore(), lost.latest());
             shared = marks.saveTrail(cluster.name(), memory.trail().with(gap))

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,10 @@ class DataNightsTest {
     private static final int COUNT = Sample.size(6, 100);
     private static final Cluster LONE_MEMBER = new Cluster(1, "3.6.17", false, false, false);
 
+    /// It ends with a restore, and leaves a copy of the disks that has the same data.
+    private static final Accident RESTORE = new Accident(
+            List.of(Step.WRITE, Step.COPY_DISKS, Step.SNAPSHOT), Kind.DISKS_LOST, List.of(), Repair.ADVICE);
+
     /// Each has shown a fault that the first seeds do not.
     @ParameterizedTest
     @ValueSource(
@@ -36,8 +41,10 @@ class DataNightsTest {
                 1047300053,
                 1047300072,
                 1047300085,
+                1047300101,
                 1047300151,
                 1047300203,
+                1047300230,
                 1047300283,
                 1047300353,
                 1121000232,
@@ -207,8 +214,66 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PURGE", "REVERTED_IMPORT"})
+    void disks_return_whose_last_seen_write_is_a_compacted_deletion(Step work) {
+        var before = List.of(Step.WRITE, work, Step.COMPACT);
+
+        playWithoutLog(new Accident(before, Kind.EMPTIED, List.of(), Repair.DISKS_RETURN));
+    }
+
+    @Test
+    void disks_return_with_unseen_writes_after_a_compacted_purge() {
+        var verdict = DataOperator.play(DataNight.draw(1277000016));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMPTIED, DISKS_RETURN", "DISKS_LOST, RESTORE_BY_HAND", "OLDER_DISKS, ADVICE"})
+    void the_data_of_a_restore_comes_back_before_a_snapshot_has_its_cluster_id(Kind kind, Repair repair) {
+        var verdict = playWithoutLog(RESTORE, new Accident(List.of(), kind, List.of(Step.ORDER), repair));
+
+        assertThat(verdict.events()).containsOnlyOnce("ran: restore cluster, done");
+    }
+
+    @Test
+    void disks_from_before_a_restore_lack_later_writes_that_the_same_restore_lacks_too() {
+        var verdict =
+                playWithoutLog(RESTORE, new Accident(List.of(Step.WRITE), Kind.OLDER_DISKS, List.of(), Repair.ADVICE));
+
+        assertThat(verdict.events())
+                .containsOnlyOnce("ran: restore cluster, done")
+                .contains("ran: accept data, done");
+    }
+
+    @Test
+    void a_snapshot_that_adds_only_a_reverted_import_is_not_advised() {
+        var verdict = playWithoutLog(
+                new Accident(List.of(Step.REVERTED_IMPORT, Step.WRITE), Kind.OLDER_DISKS, List.of(), Repair.ADVICE));
+
+        assertThat(verdict.transcript()).anyMatch(line -> line.contains("360 keys."));
+        assertThat(verdict.events()).contains("ran: accept data, done").doesNotContain("ran: restore cluster, done");
+    }
+
+    @Test
+    void a_snapshot_that_adds_a_write_to_a_reverted_import_is_advised() {
+        var verdict = playWithoutLog(
+                new Accident(List.of(Step.WRITE, Step.REVERTED_IMPORT), Kind.OLDER_DISKS, List.of(), Repair.ADVICE));
+
+        assertThat(verdict.events()).contains("ran: restore cluster, done");
+    }
+
+    private static Verdict playWithoutLog(Accident... accidents) {
+        return play(
+                new SnapshotSchedule(Duration.ofHours(1), RetentionPolicy.keepLast(4), Optional.empty()), accidents);
+    }
+
     private static Verdict play(RetentionPolicy keep, Accident... accidents) {
-        var schedule = new SnapshotSchedule(Duration.ofHours(1), keep, Optional.of(ChangeLogSettings.DEFAULT));
+        return play(new SnapshotSchedule(Duration.ofHours(1), keep, Optional.of(ChangeLogSettings.DEFAULT)), accidents);
+    }
+
+    private static Verdict play(SnapshotSchedule schedule, Accident... accidents) {
         var verdict =
                 DataOperator.play(new DataNight(1, LONE_MEMBER, schedule, true, List.of(accidents), Duration.ZERO));
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();

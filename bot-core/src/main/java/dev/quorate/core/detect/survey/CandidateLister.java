@@ -268,12 +268,10 @@ record CandidateLister(ClusterState seen) {
     }
 
     boolean isShared(RestoreReach reach) {
-        var copy = reach.toCopy(seen.lineage());
         var open = seen.lineage().continuity().openBreak().orElse(null);
         return open != null
-                && copy.timeline() == Copy.Timeline.UNKNOWN
-                && reach.revision() <= open.fork().lastShared()
-                && copy.cluster().stream().allMatch(open.lost().cluster()::equals);
+                && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.UNKNOWN
+                && open.isShared(reach, seen);
     }
 
     /// A revision from before the last loss was settled cannot be higher than one that the cluster has had since,
