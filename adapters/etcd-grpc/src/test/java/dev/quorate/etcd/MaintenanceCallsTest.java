@@ -142,10 +142,12 @@ final class MaintenanceCallsTest {
                                 .build()));
         rewrite(3);
         Users.require(endpoint);
-        var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1)));
+        var history = contents(Vitals.Part.KEY_HISTORY).keys().orElseThrow();
+        var sample = history.fall().orElseThrow().sample();
+        var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1), true, sample));
 
-        assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
-                .contains(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall, Optional.empty()));
+        assertThat(sample).hasSize(15);
+        assertThat(history).isEqualTo(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall, Optional.empty()));
         try (var guest = as(Users.GUEST)) {
             assertThat(guest.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()

@@ -43,12 +43,14 @@ record DeletionTracker(Outbox store) {
                 LINE.matcher(text).results().map(DeletionTracker::parse).toList());
     }
 
-    /// Notes which keys are back, and which deletions are new. While a break is open, the counts are of other data.
+    /// Notes which keys are back, and which deletions are new. The counts are of other data while a break is
+    /// open, and while a restore can still be undone.
     ClusterState update(ClusterState seen, EtcdReader etcd) {
         var now = KeyLoss.history(seen).map(KeyHistory::now).orElse(null);
         if (now == null
                 || !(seen.health() instanceof ClusterHealth.Clear health)
-                || seen.lineage().continuity().openBreak().isPresent()) {
+                || seen.lineage().continuity().openBreak().isPresent()
+                || !seen.lineage().current().orElse(health.id()).equals(health.id())) {
             return seen;
         }
         var stored = seen.lineage().snapshots().noticed();

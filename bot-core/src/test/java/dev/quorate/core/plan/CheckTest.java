@@ -464,6 +464,18 @@ class CheckTest {
                         gone(),
                         "not",
                         "cannot connect"),
+                row(
+                        "a deletion is accepted",
+                        new DataCheck.DeletionAccepted(41, 3, 3),
+                        Scene.of(3),
+                        "holds",
+                        "revision 41"),
+                row(
+                        "the cluster went back meanwhile",
+                        new DataCheck.DeletionAccepted(42, 3, 3),
+                        Scene.of(3),
+                        "never",
+                        "at least 42"),
                 row("no alarm", new DataCheck.NotCorrupt(), Scene.of(3), "holds", "no CORRUPT alarm"),
                 row(
                         "the alarm",

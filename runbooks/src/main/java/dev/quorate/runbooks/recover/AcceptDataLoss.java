@@ -53,7 +53,7 @@ public final class AcceptDataLoss extends BuiltInRunbook {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.KEY_HISTORY);
+        return Set.of(Detail.DATABASES, Detail.KEY_HISTORY);
     }
 
     @Override
