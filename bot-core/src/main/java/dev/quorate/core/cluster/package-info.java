@@ -5,8 +5,6 @@
 /// - the rules for the quorum and the data: `Guard`, `Arithmetic`, `Copies`, `StartSafety`, `Fingerprint`
 /// - the commands and the advice that refusals carry: `BotCommand`, `Remedy`, `StopAdvice`, `PodWork`
 /// - formats for messages: `Amounts`, `Utc`, `Picture`
-///
-/// It is released API, so nothing can leave it, and it takes no new public top-level type.
 @NullMarked
 package dev.quorate.core.cluster;
 
