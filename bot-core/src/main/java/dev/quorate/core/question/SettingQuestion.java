@@ -39,6 +39,8 @@ public record SettingQuestion(SettingRequest request) implements Question {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w.,:/=+\\[\\]-]{1,400}");
 
     private static final String EXAMPLE = "setting quota 8GiB";
+    private static final String LOOK_UP = "That release may have this flag. Before you set it, look up its name and its"
+            + " values in `etcd --help`, because etcd does not start with an unknown flag.";
 
     /// Creates the question that asks which setting is meant.
     public SettingQuestion() {
@@ -75,15 +77,12 @@ public record SettingQuestion(SettingRequest request) implements Question {
 
     @Override
     public Set<Detail> details() {
-        return FlagKind.of(request.flag()).isPresent() ? Set.of(Detail.VITALS) : Set.of();
+        return request.flag().isEmpty() ? Set.of() : Set.of(Detail.VITALS);
     }
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var flag = request.flag();
-        if (FlagKind.of(flag).isEmpty()) {
-            return askForName();
-        }
         if (flag.matches(SettingRisks.QUOTA + "|auto-compaction-.*") && seen.lacks(Capability.QUOTA)) {
             return Report.of(List.of(
                     Row.headline("etcd 2 has no setting " + flag + "."),
@@ -97,7 +96,17 @@ public record SettingQuestion(SettingRequest request) implements Question {
         var settings = hosts.stream()
                 .map(host -> new ConfiguredSetting(flag, host, seen))
                 .toList();
-        var present = describePresent(settings, seen);
+        var unknown = hosts.stream()
+                .flatMap(host -> HostSettings.of(host, seen).writer().findUnknownRelease().stream())
+                .findFirst()
+                .map(release -> "I do not know the settings of etcd " + release + ".");
+        if (FlagKind.of(flag).isEmpty() && (unknown.isEmpty() || arguments().isEmpty())) {
+            return askForName();
+        }
+        var present = describePresent(settings, seen) + unknown.map(" "::concat).orElse("");
+        if (FlagKind.of(flag).isEmpty()) {
+            return suggestNearest(List.of(Row.headline(present), Row.text(LOOK_UP)));
+        }
         var risks = new SettingRisks(flag, hosts, seen);
         var wanted = request.value().map(typed -> SettingUnits.convert(flag, typed));
         var ban = risks.findBan(wanted.orElse(""));
@@ -124,13 +133,18 @@ public record SettingQuestion(SettingRequest request) implements Question {
                 ? "Which setting of etcd do you mean?"
                 : "I know no setting `" + arguments() + "` of etcd.";
         var rows = List.of(Row.headline(headline));
+        return request.suggestFlag().isPresent()
+                ? suggestNearest(rows)
+                : Reports.endWithCommand(rows, "Name its flag or variable, and the new value:", EXAMPLE);
+    }
+
+    private Report suggestNearest(List<Row> rows) {
         return request.suggestFlag()
                 .map(flag -> Reports.endWithCommand(
                         rows,
                         "The nearest is:",
                         "setting " + of(flag, request.value()).arguments()))
-                .orElseGet(
-                        () -> Reports.endWithCommand(rows, "Name its flag or variable, and the new value:", EXAMPLE));
+                .orElse(Report.of(rows));
     }
 
     private static Report refuse(String headline, String present, String why) {

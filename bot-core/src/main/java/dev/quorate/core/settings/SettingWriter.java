@@ -73,6 +73,9 @@ public record SettingWriter(Optional<String> release, boolean hasFile, Function<
 
     /// Returns the value that etcd will use, which a name that it ignores does not give.
     public Optional<String> findValueInForce(String setting) {
+        if (FlagKind.of(setting).isEmpty()) {
+            return present.apply(setting).or(() -> present.apply("experimental-" + setting));
+        }
         return chooseSpelling(setting)
                 .flatMap(one -> present.apply(one.name()))
                 .filter(value -> !(setting.equals(RETENTION) && lacksMode(value)));
@@ -90,6 +93,10 @@ public record SettingWriter(Optional<String> release, boolean hasFile, Function<
     public boolean exitsForLackOfMode() {
         var retention = present.apply(RETENTION).orElse("0");
         return release.isPresent() && isTime(retention) && lacksMode(retention);
+    }
+
+    public Optional<String> findUnknownRelease() {
+        return release.filter(one -> !SettingTable.covers(one));
     }
 
     /// Whether the table has not seen this release, and its neighbors lack this setting.

@@ -156,6 +156,31 @@ final class SettingQuestionTest {
         assertThat(report.text()).contains("in a form that I do not show").doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        max-new-things | set to 7 on 10.0.1.1
+        new-password | in a form that I do not show
+        new-gate | set, in a form
+        unset-thing | not set
+        qouta | setting quota-backend-bytes
+        snapshot-count | To change it
+        """)
+    void a_release_that_the_bot_does_not_know_may_have_any_flag(String flag, String answer) {
+        var seen = scene(Flavor.ETCD, "3.9.0")
+                .host(1, host -> {
+                    host.environment.put("ETCD_MAX_NEW_THINGS", "7");
+                    host.environment.put("ETCD_NEW_PASSWORD", "hunter2");
+                    host.environment.put("ETCD_EXPERIMENTAL_NEW_GATE", "on");
+                })
+                .state();
+
+        var report = SettingQuestion.of(flag, Optional.empty()).answer(Optional.empty(), seen, Planner.NONE);
+
+        assertThat(report.text())
+                .contains("I do not know the settings of etcd 3.9.0.", answer)
+                .doesNotContain("I know no setting", "hunter2");
+    }
+
     @Test
     void a_restart_that_would_fail_is_told_before_the_edit() {
         Planner refusing =
