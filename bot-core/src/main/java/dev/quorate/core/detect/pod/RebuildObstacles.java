@@ -65,10 +65,11 @@ public record RebuildObstacles(ClusterState seen) {
         });
     }
 
-    /// A hold hides a stuck rollout, and a temporary container would have the settings that etcd refuses.
+    /// A hold or lost data hides a stuck rollout, and a temporary container would have the settings that etcd
+    /// refuses. A pause alone leaves them in the pod.
     private Optional<PodObstacles.Obstacle> findRefusedTemplate(ObservedPod pod) {
         var set = pod.set();
-        if (!pod.isHeld()
+        if (pod.host().isUp()
                 || set.partition().isEmpty()
                 || pod.hasStatus(status -> status.revision().equals(set.currentRevision()))
                 || FatalLine.in(pod.host().logLines())
