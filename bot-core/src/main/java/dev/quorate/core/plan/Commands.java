@@ -38,11 +38,22 @@ public final class Commands {
     /// takes the place of `via` while that one does not serve.
     public static List<String> of(Plan plan, Step step, Url via) {
         var number = Math.max(1, plan.steps().indexOf(step) + 1);
-        var endpoints = StepEndpoints.at(plan, number, via, StepEndpoints.like(via));
+        var ports = PublishedPorts.of(plan);
+        var first = plan.start().seats().stream()
+                .findFirst()
+                .flatMap(ports::findEndpoint)
+                .orElse(via);
+        var endpoints = StepEndpoints.at(
+                plan,
+                number,
+                first,
+                seat -> ports.findEndpoint(seat).orElse(StepEndpoints.like(via).apply(seat)));
         var pod = step.effects().host().flatMap(plan::podOn);
         var onHost = step.action().as(Action.OnHost.class);
         if (pod.isEmpty() || onHost.isEmpty()) {
-            return withCheck(forAction(plan, step, endpoints.via()), step, endpoints, plan.generation());
+            return withCheck(forAction(plan, step, endpoints.via()), step, endpoints, plan.generation()).stream()
+                    .map(line -> ports.replaceClusterFlag(line, plan.membersAfter(number)))
+                    .toList();
         }
         var inPod = PodCommands.inPlan(plan, pod.get(), false);
         var own = inPod.of(onHost.get());

@@ -1,10 +1,8 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.KeyPairPaths;
@@ -31,35 +29,13 @@ record EtcdctlCalls(ClusterState seen, Credentials bot) {
     private static final String READ_VARIABLES = "while IFS= read -r line; do export \"$line\"; done; ";
 
     /// Returns the endpoints that these commands call.
-    List<Url> findEndpointsIn(Stream<String> commands) {
+    static List<Url> findEndpointsIn(Stream<String> commands) {
         return commands.flatMap(command -> ENDPOINT.matcher(command).results())
                 .map(found -> found.group(1))
                 .distinct()
                 .sorted()
                 .flatMap(url -> Url.parse(url).stream())
                 .toList();
-    }
-
-    /// `--cluster` dials what the members advertise. Behind the ports of one host, that may not work from outside.
-    /// `members` are those at the time of the command.
-    String replaceClusterFlag(String command, Arithmetic members) {
-        if (seen.sharedHosts().isEmpty()) {
-            return command;
-        }
-        var called = findEndpointsIn(Stream.of(command));
-        var others = seen.endpoints().stream()
-                .filter(view -> members.seats().stream().anyMatch(seat -> seat.healthy() && isEndpointOf(seat, view)))
-                .map(EndpointView::endpoint)
-                .filter(url -> !called.contains(url));
-        return command.replace(
-                " --cluster", others.map(url -> " --endpoints=" + url).collect(Collectors.joining()));
-    }
-
-    /// A member that the plan adds has no id yet.
-    private boolean isEndpointOf(Arithmetic.Seat seat, EndpointView view) {
-        return seen.answeringAs(seat.id())
-                .map(view::equals)
-                .orElseGet(() -> seen.nameOf(view).equals(seat.address()));
     }
 
     /// Prefers the endpoint's own host. A masked unit does not show its certificates.

@@ -92,6 +92,7 @@ final class PastedScript {
     private final ClusterState seen;
     private final Credentials bot;
     private final EtcdctlCalls calls;
+    private final PublishedPorts ports;
     private final Url via;
 
     /// What must succeed before anything changes.
@@ -109,6 +110,7 @@ final class PastedScript {
         this.seen = seen;
         this.bot = bot;
         calls = new EtcdctlCalls(seen, bot);
+        ports = PublishedPorts.find(plan, seen);
         via = plan.start().seats().stream()
                 .findFirst()
                 .map(this::endpointOf)
@@ -128,7 +130,7 @@ final class PastedScript {
                 return Optional.empty();
             }
             var members = plan.membersAfter(number);
-            steps.subList(start, steps.size()).replaceAll(line -> calls.replaceClusterFlag(line, members));
+            steps.subList(start, steps.size()).replaceAll(line -> ports.replaceClusterFlag(line, members));
         }
         // A script in which the mask hides a word would do something else.
         return Optional.of(assemble()).filter(script -> SecretMask.apply(script).equals(script));
@@ -136,7 +138,7 @@ final class PastedScript {
 
     private String assemble() {
         var cluster = listClusterChecks();
-        var endpoints = calls.findEndpointsIn(Stream.concat(cluster.stream(), steps.stream()));
+        var endpoints = EtcdctlCalls.findEndpointsIn(Stream.concat(cluster.stream(), steps.stream()));
         var end = "END_OF_PLAN_" + plan.digest().brief();
         var lines = new ArrayList<>(introduce(end, endpoints));
         lines.addAll(List.of("", "bash /dev/fd/3 3<<'" + end + "'", "set -euo pipefail"));
@@ -147,7 +149,7 @@ final class PastedScript {
         lines.addAll(List.of("exec </dev/null", ""));
         lines.addAll(preflight);
         endpoints.forEach(endpoint -> lines.add("run etcdctl --endpoints=" + endpoint + " version"));
-        cluster.forEach(line -> lines.add(calls.replaceClusterFlag(line, plan.start())));
+        cluster.forEach(line -> lines.add(ports.replaceClusterFlag(line, plan.start())));
         lines.addAll(steps);
         lines.addAll(List.of("", "echo all >\"$progress\"", command("place=; echo", describeEnd()), end));
         return String.join("\n", lines);
@@ -401,8 +403,8 @@ final class PastedScript {
 
     private Url endpointOf(Seat seat) {
         var like = seen.endpoints().getFirst().endpoint();
-        return seen.answeringAs(seat.id())
-                .map(EndpointView::endpoint)
+        return ports.findEndpoint(seat)
+                .or(() -> seen.answeringAs(seat.id()).map(EndpointView::endpoint))
                 .orElseGet(() -> StepEndpoints.like(like).apply(seat));
     }
 }

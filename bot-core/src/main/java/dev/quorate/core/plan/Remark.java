@@ -67,6 +67,8 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         ADVISED("Suggested by Quorate: "),
         /// The name of the member on `host`. The card shows it beside that address.
         MEMBER_NAME(""),
+        /// Where the member `host` answers, if members share a host. The commands under the steps call that URL.
+        ENDPOINT(""),
         /// Clients of etcd 3 have written v2 keys, which the run can compare only in part.
         V2_KEYS(""),
         /// A recovery starts from a backup of etcd 2, whose new cluster id takes over from the present one.

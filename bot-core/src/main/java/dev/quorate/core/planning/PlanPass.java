@@ -4,6 +4,7 @@ import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.PublishedPorts;
 import dev.quorate.core.runner.PlanWalk;
 import java.util.EnumSet;
 import java.util.Set;
@@ -55,7 +56,7 @@ enum PlanPass {
     /// reported before one of the bot.
     SNAPSHOT_SPACE,
 
-    /// Adds remarks, and shortens titles. Puts in the names of members and pods, once the steps are final.
+    /// Adds remarks, and shortens titles. Puts in the names and ports of members and pods, once the steps are final.
     NAMES,
 
     /// Adds remarks. Counts the keys that a restore changes, which may take ten seconds, so it follows the checks
@@ -119,7 +120,7 @@ enum PlanPass {
             case SNAPSHOT_SPACE ->
                 new SnapshotSpaceGuard(job.access().disk(), job.givenRequest())
                         .requireSpace(plan, job.withoutDetails());
-            case NAMES -> job.request().addNames(plan);
+            case NAMES -> PublishedPorts.find(plan, seen).addTo(job.request().addNames(plan));
             case KEY_COUNTS -> job.request().addKeyCounts(plan, seen);
             case SNAPSHOT_ORIGIN -> job.request().snapshot().supplied().addTo(plan);
             case APPROVERS -> job.request().requester().requireApprovers(plan);

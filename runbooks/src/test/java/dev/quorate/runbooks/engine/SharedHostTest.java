@@ -25,8 +25,10 @@ import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.PublishedPorts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
@@ -44,6 +46,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Members on one host, and containers behind the published ports of one host.
 final class SharedHostTest {
@@ -124,6 +128,27 @@ final class SharedHostTest {
         assertThat(Commands.of(plan, plan.step(1), seen.endpoints().getFirst().endpoint())
                         .getFirst())
                 .contains("--endpoints=http://10.0.1.1:22379 move-leader");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"move leader to etcd3", "save snapshot"})
+    void the_commands_of_a_card_call_the_published_ports_as_the_script_does(String command) {
+        var seen = inCompose(5).leads(2).state();
+        var planned = (Plan) plan(command, seen);
+        var plan = PublishedPorts.find(planned, seen).addTo(planned);
+        var script = Commands.script(plan, seen, Credentials.NONE).orElseThrow();
+
+        var calls = plan.steps().stream()
+                .filter(Step::changes)
+                .flatMap(step ->
+                        Commands.of(plan, step, seen.endpoints().getLast().endpoint()).stream())
+                .filter(line -> line.startsWith("etcdctl"));
+
+        assertThat(calls)
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("--cluster") || line.contains("//etcd"))
+                .filteredOn(line -> !line.contains("endpoint status"))
+                .allMatch(script::contains);
     }
 
     @Test
