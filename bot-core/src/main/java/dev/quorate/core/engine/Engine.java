@@ -150,7 +150,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 clock,
                 shuttingDown::get,
                 revisionTracker,
-                members);
+                members,
+                name -> snapshots.scheduleState(name));
         rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());

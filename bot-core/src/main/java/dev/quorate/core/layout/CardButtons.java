@@ -109,7 +109,7 @@ public final class CardButtons {
         }
         var planRiskText = new PlanRiskText(card.plan());
         var risks = pointToWarnings(card.plan().typedRemarks())
-                + planRiskText.describeLoss("will be").map(loss -> loss + " ").orElse("")
+                + planRiskText.describeLoss().map(loss -> loss + " ").orElse("")
                 + planRiskText.describeIrreversible().replace("`", "");
         return PodNames.of(card.plan()).shorten(risks);
     }

@@ -6,7 +6,6 @@ import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.RunState;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
@@ -40,6 +38,7 @@ record CardSummaryRows(Card card) {
             Remark.Kind.KEEPS_ALL_WRITES,
             Remark.Kind.ADVISED,
             Remark.Kind.POD_NAMES,
+            Remark.Kind.ENDPOINT,
             Remark.Kind.MEMBER_NAME);
     private static final int MAX_VOTES = 6;
 
@@ -62,9 +61,7 @@ record CardSummaryRows(Card card) {
     List<CardRow> presentRows() {
         var rows = new ArrayList<CardRow>();
         if (card.state() != RunState.WAITING) {
-            if (hasLostData()) {
-                lostDataRow().ifPresent(rows::add);
-            }
+            statedLossRow().ifPresent(rows::add);
             membersRow()
                     .map(row -> isFragile()
                             ? new CardRow(row.label(), row.parts().getFirst().and(". " + FRAGILE))
@@ -222,7 +219,7 @@ record CardSummaryRows(Card card) {
     private List<CardRow> announcedLossRows() {
         var rows = new ArrayList<CardRow>();
         if (new PlanRiskText(plan()).losesDataBySteps()) {
-            lossRow("will be").ifPresent(rows::add);
+            plannedLossRow().ifPresent(rows::add);
         }
         rows.addAll(warningRows(DATA_LOSS_LABEL, KINDS_OF_LOSS::contains));
         return rows;
@@ -268,8 +265,10 @@ record CardSummaryRows(Card card) {
         var rows = new ArrayList<CardRow>();
         if (isBeforeFirstChange() && !card.mark().isUndo()) {
             rows.addAll(announcedLossRows());
-        } else if (isPastPointOfNoReturn() || !card.mark().isUndo()) {
-            lossRow(isPastPointOfNoReturn() ? "are" : "will be").ifPresent(rows::add);
+        } else {
+            statedLossRow()
+                    .or(() -> card.mark().isUndo() ? Optional.empty() : plannedLossRow())
+                    .ifPresent(rows::add);
         }
         membersRow().ifPresent(rows::add);
         var risk = (isFragile() ? FRAGILE + " " : "") + new PlanRiskText(plan()).describeIrreversible();
@@ -282,9 +281,7 @@ record CardSummaryRows(Card card) {
 
     private List<CardRow> rowsWhenOver() {
         var rows = new ArrayList<CardRow>();
-        if (hasLostData()) {
-            lossRow("are").ifPresent(rows::add);
-        }
+        statedLossRow().ifPresent(rows::add);
         membersRow().ifPresent(rows::add);
         rows.addAll(progressRows());
         rows.add(reasonRow(Optional.empty()));
@@ -333,32 +330,13 @@ record CardSummaryRows(Card card) {
                         .isPresent();
     }
 
-    private boolean hasLostData() {
-        return card.state() == RunState.DONE || isPastPointOfNoReturn();
+    private Optional<CardRow> plannedLossRow() {
+        return new PlanRiskText(plan()).describeLoss().map(loss -> CardRow.of(DATA_LOSS_LABEL, Line.of(loss), loss));
     }
 
-    /// From here on an abort does not bring back what the plan gives up.
-    private boolean isPastPointOfNoReturn() {
-        return IntStream.rangeClosed(1, Math.min(card.verified(), plan().steps().size()))
-                .anyMatch(number -> plan().step(number).pointOfNoReturn()
-                        || plan().step(number).after() instanceof RecoveryCheck.MayServe);
-    }
-
-    private Optional<CardRow> lossRow(String verb) {
-        return new PlanRiskText(plan())
-                .describeLoss(verb)
-                .map(loss -> CardRow.of(DATA_LOSS_LABEL, Line.of(loss), loss));
-    }
-
-    /// Ends with the last sentence that differs from the plan's announcement, because the card has the rest there.
-    private Optional<CardRow> lostDataRow() {
-        var risk = new PlanRiskText(plan());
-        var announced = risk.losesDataBySteps() ? risk.describeLoss("will be").orElse("") : "";
-        return risk.describeLoss("are")
-                .map(loss -> Sentences.split(loss).toList().reversed().stream()
-                        .dropWhile(announced::contains)
-                        .toList())
-                .map(sentences -> new CardRow("Data lost", Line.of(String.join(" ", sentences.reversed()))));
+    private Optional<CardRow> statedLossRow() {
+        var loss = card.now().loss();
+        return loss.isEmpty() ? Optional.empty() : Optional.of(CardRow.of("Data", Line.of(loss), loss));
     }
 
     private CardRow reasonRow(Optional<Remark> cause) {

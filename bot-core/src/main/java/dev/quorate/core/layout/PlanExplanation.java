@@ -75,7 +75,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
     private List<String> summarize() {
         var risk = new PlanRiskText(plan);
         var sentences = new ArrayList<String>();
-        risk.describeLoss("will be").ifPresent(sentences::add);
+        risk.describeLoss().ifPresent(sentences::add);
         sentences.add(risk.describeRisk());
         if (listWarnings().findAny().isPresent()) {
             sentences.add("The plan has a warning or a milder cure, so read `" + Topic.RISK.command() + "` first.");
@@ -215,7 +215,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
 
     private List<String> describeData() {
         var risk = new PlanRiskText(plan);
-        var sentences = new ArrayList<>(List.of(risk.describeLoss("will be")
+        var sentences = new ArrayList<>(List.of(risk.describeLoss()
                 .or(risk::describeKeptData)
                 .or(() -> plan.typedRemarks()
                         .wordsOfKind(Remark.Kind.DATA_RISK)
@@ -235,7 +235,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
     private List<Report.Row> describeWorstCase() {
         var risk = new PlanRiskText(plan);
         var sentences = new ArrayList<String>();
-        risk.describeLoss("will be").ifPresent(sentences::add);
+        risk.describeLoss().ifPresent(sentences::add);
         risk.describeFragileSteps()
                 .ifPresent(fragile -> sentences.add(fragile
                         + " Reads and writes would then fail until that member is back, or the cluster is recovered."));

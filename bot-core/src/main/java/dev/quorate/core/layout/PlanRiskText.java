@@ -27,9 +27,9 @@ record PlanRiskText(Plan plan) {
         return plan.makesItAnew() || plan.survivor().isPresent() || plan.givesUpData();
     }
 
-    /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
-    Optional<String> describeLoss(String verb) {
-        return new DataLossText(plan).describe(verb);
+    /// Returns the data that the plan gives up, if any.
+    Optional<String> describeLoss() {
+        return new DataLossText(plan).describePlanned();
     }
 
     /// Returns everything else that an approver risks, the worst first.
@@ -104,7 +104,7 @@ record PlanRiskText(Plan plan) {
     /// about the data.
     Optional<String> describeKeptData() {
         var remarks = plan.typedRemarks();
-        if (describeLoss("").isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
+        if (describeLoss().isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
             return Optional.empty();
         }
         if (plan.actions(Action.RevertKeys.class).findAny().isPresent()) {
@@ -133,7 +133,7 @@ record PlanRiskText(Plan plan) {
     }
 
     Optional<String> describeStopOfServing() {
-        if (describeLoss("").isEmpty()
+        if (describeLoss().isEmpty()
                 || plan.risk() != Risk.DISASTER
                 || !plan.start().quorum().holds()) {
             return Optional.empty();

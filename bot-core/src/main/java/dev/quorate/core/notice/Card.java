@@ -34,10 +34,11 @@ public record Card(
     public static final String OLDER_RECORD_PREFIX = "My record is an older copy.";
 
     /// `quorum` is the last one observed. `abort` describes what that command would do while the run is halted.
-    public record Now(Optional<Quorum> quorum, boolean stopping, String abort) {
+    /// `loss` says what the run has lost, or is empty.
+    public record Now(Optional<Quorum> quorum, boolean stopping, String abort, String loss) {
 
         /// Stands in for it in a card that an earlier version left in the outbox.
-        public static final Now UNKNOWN = new Now(Optional.empty(), false, "");
+        public static final Now UNKNOWN = new Now(Optional.empty(), false, "", "");
     }
 
     public Card {
@@ -68,6 +69,10 @@ public record Card(
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
                 via,
-                new Now(Optional.of(progress.quorum()), progress.stopAsked(), names.shorten(abort.strip())));
+                new Now(
+                        Optional.of(progress.quorum()),
+                        progress.stopAsked(),
+                        names.shorten(abort.strip()),
+                        DataLossText.describeResult(progress).orElse("")));
     }
 }

@@ -47,7 +47,8 @@ public final class CompletedRunText {
                 KeyResultText.of(progress, entries).orElse(done)
                         + DefragmentResultText.of(plan, entries)
                         + quorum
-                        + new ComparisonText(progress).describeForResult(),
+                        + new ComparisonText(progress).describeForResult()
+                        + DataLossText.describeResult(progress).map(" "::concat).orElse(""),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)

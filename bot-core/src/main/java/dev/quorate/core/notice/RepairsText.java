@@ -44,15 +44,15 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
         return items;
     }
 
-    private static Stream<String> describeLoss(RunProgress run) {
-        if (run.state() != RunState.DONE && run.passedPointsOfNoReturn().isEmpty()) {
-            return Stream.empty();
-        }
-        var risks = run.plan()
-                .typedRemarks()
-                .wordsOfKind(Remark.Kind.DATA_RISK)
-                .map(words -> "Plan " + run.digest().brief() + " warned: \"" + words + "\"");
-        return new DataLossText(run.plan()).describe("are").map(Stream::of).orElse(risks);
+    /// Each statement is about its own run, so one of several names it.
+    private Stream<String> describeLoss(RunProgress run) {
+        var plan = "Plan " + run.digest().brief();
+        var isPastReturn =
+                run.state() == RunState.DONE || !run.passedPointsOfNoReturn().isEmpty();
+        var risks = run.plan().typedRemarks().wordsOfKind(Remark.Kind.DATA_RISK);
+        return DataLossText.describeResult(run)
+                .map(words -> Stream.of(listChanges().count() > 1 ? plan + ": " + words : words))
+                .orElse(isPastReturn ? risks.map(words -> plan + " warned: \"" + words + "\"") : Stream.empty());
     }
 
     List<String> listLeftToDo() {
@@ -96,7 +96,7 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
 
     private static boolean mayHaveKeptOnlyCopy(RunProgress run) {
         var remarks = run.plan().typedRemarks();
-        return new DataLossText(run.plan()).describe("are").isPresent()
+        return new DataLossText(run.plan()).describePlanned().isPresent()
                 || remarks.has(Remark.Kind.DATA_RISK)
                 || remarks.has(Remark.Kind.STRANDED_WRITES);
     }

@@ -53,7 +53,9 @@ public record RunSummary(RunProgress run) {
         var result = run.state() == RunState.DONE && !hasOwnResult
                 ? run.quorum().words() + "." + new ComparisonText(run).describeForResult()
                 : splitLastStatus().getFirst();
-        return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();
+        return (result.isEmpty() ? run.stateLabel() : result)
+                + DataLossText.describeResult(run).map(" "::concat).orElse("")
+                + describeSnapshots();
     }
 
     private String describeSnapshots() {

@@ -104,7 +104,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         });
     }
 
-    private Verdict compareKeys(HistoryMark mark, List<MemberData> members, Set<Address> started)
+    public Verdict compareKeys(HistoryMark mark, List<MemberData> members, Set<Address> started)
             throws InterruptedException {
         var answers = BatchRunner.mapAllInParallel(members, member -> ask(member, mark.evidence()));
         var lacking =

@@ -107,7 +107,7 @@ final class StatefulSetGuard {
         var byHand = plan.with(steps.toList()).with(new Remarks(remarks.toList()));
 
         var words = new StringJoiner(" ");
-        new DataLossText(byHand).describe("will be").ifPresent(words::add);
+        new DataLossText(byHand).describePlanned().ifPresent(words::add);
         if (byHand.steps().size() < plan.steps().size()) {
             words.add("With the Role I would keep those, which no tool of etcd can do.");
         }

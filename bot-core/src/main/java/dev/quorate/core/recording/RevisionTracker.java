@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.HistoryMark;
+import dev.quorate.core.history.LastSeen;
 import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.history.RunEvidence;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +95,7 @@ public final class RevisionTracker {
     private final DeletionTracker deletions;
     private final LineageReader lineages;
     private final Clock clock;
+    private final Instant startedAt;
 
     /// The processes and the term of each cluster, when the watch last found that all members agree with the mark.
     private final Map<ClusterName, List<?>> confirmedProcesses = new ConcurrentHashMap<>();
@@ -105,12 +108,29 @@ public final class RevisionTracker {
         deletions = new DeletionTracker(store.outbox());
         this.lineages = lineages;
         this.clock = clock;
+        startedAt = clock.now();
     }
 
     /// Returns the cluster's lineage with its open break, for those who have no observation.
     public Lineage readLineage(Inventory cluster) {
         var memory = recall(cluster);
         return memory.lineage().with(continuityOf(memory, false));
+    }
+
+    public Optional<LastSeen> findLastSeen(Inventory cluster) {
+        var memory = recall(cluster);
+        var replacement = findLast(lineages.readPastRuns(cluster.name()), PastRun::replacesHistory);
+        var since = Stream.concat(replacement.map(PastRun::at).stream(), marks.readReturn(cluster.name()).stream())
+                .max(Instant::compareTo)
+                .orElse(Instant.MIN);
+        var until = memory.lost().map(lost -> lost.found().at()).orElse(Instant.MAX);
+        var isAlone = !(memory.state() instanceof LossState.Diverged)
+                && memory.lost().stream().allMatch(lost -> lost.latest().equals(until));
+        return memory.lost()
+                .map(LostHistory::mark)
+                .or(memory::mark)
+                .map(mark -> new LastSeen(
+                        mark, since, until, isAlone && !mark.sighting().at().isBefore(startedAt)));
     }
 
     /// Adds the cluster's past to the observation. It neither asks the cluster nor stores anything.

@@ -87,7 +87,8 @@ public sealed interface RunEvent {
     ///
     /// - `passed`: false if the step's own check could not be made
     /// - `history`: whether the cluster still has its earlier data; empty if the step did not call for that check
-    record Checks(boolean passed, Optional<Verdict> history) {}
+    /// - `loss`: only at the first step after which a recovered or restored cluster serves
+    record Checks(boolean passed, Optional<Verdict> history, Optional<MeasuredLoss> loss) {}
 
     /// A definite refusal, or a check that did not hold in time. `acted` tells whether the action had reported
     /// success.

@@ -155,6 +155,10 @@ public record RunProgress(
         return Optional.ofNullable(checks.get(stepCount())).flatMap(RunEvent.Checks::history);
     }
 
+    public Optional<MeasuredLoss> measuredLoss() {
+        return checks.values().stream().flatMap(made -> made.loss().stream()).findAny();
+    }
+
     /// How many steps, from the first on, are verified and not undone.
     public int stepsInEffect() {
         return mark.isUndo() ? Math.min(verified, mark.step()) : verified;

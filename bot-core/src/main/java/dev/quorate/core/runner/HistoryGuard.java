@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.recording.RunEvidenceStore;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.MeasuredLoss;
 import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;
 import java.util.List;
@@ -28,18 +29,30 @@ final class HistoryGuard {
     private final RunEvidenceChecker checker;
     private final StartedDataCheck startedData;
     private final RunEvidenceStore store;
+    private final LossMeter meter;
 
     /// The hosts whose voters were compared since their last start. A bot that has restarted compares all again.
     private final Set<Address> compared = new HashSet<>();
 
     private Optional<Mark> preparedFor = Optional.empty();
 
-    HistoryGuard(SourceReader source, RunEvidenceStore store) {
+    HistoryGuard(SourceReader source, RunEvidenceStore store, LossMeter meter) {
         this.plan = source.plan();
         this.source = source;
         this.checker = source.checker();
         this.startedData = new StartedDataCheck(source.observer(), source.withPast());
         this.store = store;
+        this.meter = meter;
+    }
+
+    void noteEarlierData(RunProgress progress, ClusterState seen) throws InterruptedException {
+        meter.noteEarlierData(progress, seen, store.read().isPresent());
+    }
+
+    Optional<MeasuredLoss> measureLoss(RunProgress progress, ClusterState seen) throws InterruptedException {
+        var evidence = store.read();
+        meter.noteEarlierData(progress, seen, evidence.isPresent());
+        return evidence.isEmpty() ? Optional.empty() : meter.measure(progress, seen, evidence.get());
     }
 
     /// Whether `prepare` must come before this step acts.

@@ -1,5 +1,7 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
@@ -19,4 +21,5 @@ public record RunContext(
         Clock clock,
         BooleanSupplier goingDown,
         RevisionTracker revisionTracker,
-        KnownMembersStore members) {}
+        KnownMembersStore members,
+        Function<ClusterName, SnapshotScheduleState> schedules) {}

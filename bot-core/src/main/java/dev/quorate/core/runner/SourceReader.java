@@ -54,12 +54,8 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
 
     /// Empty if the source cannot be read.
     Optional<RunEvidence> read(ClusterState seen) throws InterruptedException {
-        var snapshot = findSnapshotPath();
-        if (snapshot.isPresent()) {
-            return checker.etcd().listSnapshots().stream()
-                    .filter(one -> one.isSourceOf(snapshot.get()))
-                    .findFirst()
-                    .map(this::readSnapshot);
+        if (findSnapshotPath().isPresent()) {
+            return findSnapshot().map(this::readSnapshot);
         }
         var survivor = plan.survivor();
         if (survivor.isPresent()) {
@@ -83,6 +79,13 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
         return plan.survivor().isEmpty()
                 && !plan.makesItAnew()
                 && new FingerprintReader(plan.fingerprint()).isServedBy(plan.clusterId());
+    }
+
+    Optional<Snapshot> findSnapshot() {
+        return findSnapshotPath()
+                .flatMap(path -> checker.etcd().listSnapshots().stream()
+                        .filter(one -> one.isSourceOf(path))
+                        .findFirst());
     }
 
     private Optional<String> findSnapshotPath() {

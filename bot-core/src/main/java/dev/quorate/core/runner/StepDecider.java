@@ -127,6 +127,7 @@ final class StepDecider {
     private StepDecision afterLastReadings(RunProgress progress, StepAttempt attempt, ClusterState seen)
             throws InterruptedException {
         var mark = attempt.mark();
+        history.noteEarlierData(progress, seen);
         var readsHistory = history.isDue(progress, attempt, seen);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var readiness =

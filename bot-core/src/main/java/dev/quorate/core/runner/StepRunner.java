@@ -100,9 +100,11 @@ public final class StepRunner implements AutoCloseable {
         this.run = new StepContext(id, recorder, observer, absenceWait, clock, context.goingDown());
         this.notNowPauses = new NotNowPauses(clock);
         var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
+        var source = new SourceReader(plan, observer, new RunEvidenceChecker(cluster.etcd(), clock), withPast);
         this.history = new HistoryGuard(
-                new SourceReader(plan, observer, new RunEvidenceChecker(cluster.etcd(), clock), withPast),
-                new RunEvidenceStore(context.store().outbox(), plan.ask().cluster(), id));
+                source,
+                new RunEvidenceStore(context.store().outbox(), plan.ask().cluster(), id),
+                new LossMeter(source, context, cluster.inventory()));
         this.decider = new StepDecider(run, preflight, history, notNowPauses);
         this.startGuard = new StartGuard(plan, observer, withPast, clock, run::isStopRequested);
         this.executor = new ActionExecutor(permit, ports, startGuard);
@@ -294,7 +296,8 @@ public final class StepRunner implements AutoCloseable {
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         run.absenceWait().onStepVerified(run.progress(), seen);
         rebootHandler.resetTries();
-        var checks = Optional.of(new RunEvent.Checks(verified.isChecked(), kept));
+        var checks =
+                Optional.of(new RunEvent.Checks(verified.isChecked(), kept, history.measureLoss(run.progress(), seen)));
         return record(new RunEvent.Verified(
                 mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already(), checks));
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -9,9 +10,16 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class CardViewTest {
@@ -69,9 +77,8 @@ final class CardViewTest {
                 .contains("Data loss  It has more writes.")
                 .containsOnlyOnce("It has more writes.")
                 .doesNotContain("keeps its data", "stops the members");
-        assertThat(CardView.unabridged(Scenes.running(plan, RunState.RUNNING, Mark.forward(8), 7, ""))
-                        .toPlainText())
-                .contains("Data loss  Writes that only 10.0.1.2 has are missing from the cluster.");
+        assertThat(CardView.unabridged(afterSteps(plan, 7)).toPlainText())
+                .contains("Writes that only 10.0.1.2 has are missing from the cluster.");
     }
 
     @Test
@@ -119,13 +126,28 @@ final class CardViewTest {
 
     @Test
     void an_aborted_recovery_names_its_loss_only_if_it_got_past_the_lone_start() {
-        assertThat(abortedAfter(6)).doesNotContain("lost");
-        assertThat(abortedAfter(7)).contains("Writes that never reached 10.0.1.1 are lost.");
+        assertThat(afterSteps(Scenes.disaster(), 6).now().loss()).isEmpty();
+        assertThat(CardView.unabridged(afterSteps(Scenes.disaster(), 7, new RunEvent.Closed(RunState.FAILED, "")))
+                        .toPlainText())
+                .contains("Writes that never reached 10.0.1.1 may be missing.");
     }
 
-    private static String abortedAfter(int step) {
-        return CardView.unabridged(Scenes.running(Scenes.disaster(), RunState.FAILED, Mark.back(step), step, ""))
-                .toPlainText();
+    /// Returns the card of a run whose record has this many verified steps, and then the `later` events.
+    private static Card afterSteps(Plan plan, int count, RunEvent... later) {
+        var card = Scenes.waiting(plan, Scenes.ONE);
+        var events = new ArrayList<RunEvent>(List.of(
+                new RunEvent.Proposed(card.request(), new Place("console:ops", "1"), List.of()),
+                new RunEvent.Voted(Scenes.yes(plan, "bob"), Optional.empty()),
+                new RunEvent.Permitted(List.of("bob"))));
+        var evidence = new Evidence(card.updated(), "", Duration.ZERO);
+        for (var step = 1; step <= count; step++) {
+            events.add(new RunEvent.Verified(
+                    Mark.forward(step), "", evidence, plan.fingerprint(), new Quorum(2, 2), false, Optional.empty()));
+        }
+        events.addAll(List.of(later));
+        var entries = IntStream.range(0, events.size())
+                .mapToObj(at -> new RunEntry(card.run(), at + 1L, card.updated(), events.get(at)));
+        return Card.of(RunProgress.of(entries.toList()), card.via());
     }
 
     @Test
@@ -142,7 +164,7 @@ final class CardViewTest {
                 card.updated(),
                 card.evidenceAge(),
                 card.via(),
-                new Card.Now(Optional.of(new Quorum(2, 2)), false, ""));
+                new Card.Now(Optional.of(new Quorum(2, 2)), false, "", ""));
         assertThat(CardView.unabridged(seen).toPlainText())
                 .containsSubsequence(
                         "🟩🟩🟩🟩🟩⬜⬜⬜⬜⬜ Phase 3 of 4: Rejoin 10.0.1.2",
@@ -215,7 +237,7 @@ final class CardViewTest {
 
         assertThat(view.toPlainText())
                 .containsSubsequence("Nothing was changed.", "not carried out:", "will be lost", "Before", "Planned")
-                .doesNotContain("Now", "Data lost");
+                .doesNotContain("Now", "may be missing");
         assertThat(view.details())
                 .filteredOn(row -> row.label().endsWith("(not run)"))
                 .hasSameSizeAs(PlanPhase.of(plan));
@@ -224,10 +246,11 @@ final class CardViewTest {
     @Test
     void a_finished_recovery_says_on_top_what_is_lost_and_repeats_no_sentence() {
         var steps = Scenes.disaster().steps().size();
-        var card = Scenes.running(Scenes.disaster(), RunState.DONE, Mark.forward(steps), steps, "");
+        var card = afterSteps(Scenes.disaster(), steps, new RunEvent.Closed(RunState.DONE, ""));
 
         assertThat(CardView.of(card, SMALL).toPlainText())
-                .containsSubsequence("10.0.1.1 are lost.", "Approved", "shown for approval:", "10.0.1.1 will be lost.")
+                .containsSubsequence(
+                        "10.0.1.1 may be missing.", "Approved", "shown for approval:", "10.0.1.1 will be lost.")
                 .containsOnlyOnce("That includes acknowledged writes.");
     }
 

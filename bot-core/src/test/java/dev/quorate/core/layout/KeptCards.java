@@ -77,7 +77,7 @@ public final class KeptCards {
                 card.updated(),
                 card.evidenceAge(),
                 card.via(),
-                new Card.Now(Optional.of(new Quorum(2, 2)), false, abort));
+                new Card.Now(Optional.of(new Quorum(2, 2)), false, abort, ""));
     }
 
     public static void assertKeepsItsFacts(Plan plan) {

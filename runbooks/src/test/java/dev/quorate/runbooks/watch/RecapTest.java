@@ -215,7 +215,7 @@ final class RecapTest {
         bot.seconds(30);
 
         assertThat(brief())
-                .contains("had no quorum", "Writes that never reached 10.0.1.1 are lost.", "Do not delete ")
+                .contains("had no quorum", "No write that I had seen is missing.", "Do not delete ")
                 .doesNotContain("You can delete", "no loss of data");
     }
 

@@ -68,6 +68,8 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
             new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
             new FieldDefault("checks", Optional.empty(), part -> isComponent(part, RunEvent.Verified.class, 6)),
+            new FieldDefault("measured loss", Optional.empty(), part -> isComponent(part, RunEvent.Checks.class, 2)),
+            new FieldDefault("stated loss", "", part -> isComponent(part, Card.Now.class, 3)),
             new FieldDefault("since", Optional.empty(), part -> isComponent(part, IncidentEvent.Assessed.class, 3)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
             new FieldDefault(
@@ -156,6 +158,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                         || part.getName().equals("keepStopped")
                         || part.getName().equals("planProof")
                         || part.getName().equals("checks")
+                        || part.getName().equals("loss")
                         || isIncidentTurn(part)
                         || isAssessmentStart(part)
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
