@@ -34,42 +34,6 @@ public record Plan(
         Remarks typedRemarks,
         List<Step> steps)
         implements Planned {
-    /// @deprecated Use [Remark.Kind#MILDER].
-    @Deprecated
-    public static final String MILDER = "Milder cure: ";
-
-    /// @deprecated Use [Remark.Kind#CAUSE].
-    @Deprecated
-    public static final String CAUSE = "Cause: ";
-
-    /// @deprecated Use [Remark.Kind#DENIED].
-    @Deprecated
-    public static final String DENIED = "Denied before: ";
-
-    /// @deprecated Use [Remark.Kind#AFTERWARDS].
-    @Deprecated
-    public static final String AFTERWARDS = "Afterwards: ";
-
-    /// @deprecated Use [Remark.Kind#PROVEN].
-    @Deprecated
-    public static final String PROVEN = "Last proven restore: ";
-
-    /// @deprecated Use [Remark.Kind#FINAL_UPGRADE].
-    @Deprecated
-    public static final String FINAL_UPGRADE = "WARNING: This plan ends an upgrade. ";
-
-    /// @deprecated Use [Remark.Kind#REVISIONS].
-    @Deprecated
-    public static final String REVISIONS = "The cluster was at revision ";
-
-    /// @deprecated Use [Remark.Kind#SAVES_FIRST].
-    @Deprecated
-    public static final String SAVES_FIRST = "I save a snapshot of the present data first. ";
-
-    /// @deprecated Use [Remark.Kind#DELETED_KEYS].
-    @Deprecated
-    public static final String DELETED_KEYS = "WARNING: This plan destroys deleted keys. ";
-
     public Plan {
 
         focus = List.copyOf(focus);
@@ -375,19 +339,5 @@ public record Plan(
     public boolean hasDependentsOn(Address host) {
         return actions(Action.StartDependents.class)
                 .anyMatch(start -> start.host().equals(host));
-    }
-
-    /// @deprecated Use [Remark.Kind#LOSES_WRITES].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String losingWrites(String host) {
-        return "WARNING: Writes that only " + host + " has will be missing from the cluster.";
-    }
-
-    /// @deprecated Use [Remark.Kind#KEEPS_ALL_WRITES].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static String keepingAllWrites(String host) {
-        return "All writes on " + host + " are kept";
     }
 }
