@@ -206,7 +206,7 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     /// Returns the engine and the name of a container whose output bypasses the unit's journal. Without a unit, the
     /// script has to find the name.
     private String findContainer() {
-        if (host.facts().owner() instanceof HostView.Foreign(var manager)) {
+        if (host.facts().owner() instanceof HostView.Foreign(var manager, _)) {
             return Stream.of("docker", "podman")
                     .filter(manager.toLowerCase(Locale.ROOT)::contains)
                     .findFirst()

@@ -158,7 +158,7 @@ final class HostObserver {
     private ScriptAttempt observeFully(
             Address host, SshConnection connection, Optional<HostFocus> focus, Deadline deadline) {
         var unit = focus.map(HostFocus::unit).orElse("");
-        var first = unit.isEmpty()
+        var first = focus.isEmpty()
                 ? findClusterUnit(host, connection, deadline)
                 : runScript(host, connection, unit, focus, deadline);
         if (first instanceof Parsed(_, var parser) && lacksDataDirectory(parser)) {

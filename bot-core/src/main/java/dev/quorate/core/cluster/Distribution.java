@@ -67,8 +67,9 @@ public enum Distribution {
     public static Optional<Distribution> detect(ClusterState seen) {
         return seen.hosts().stream()
                 .flatMap(host -> host.seen().stream())
-                .flatMap(facts ->
-                        facts.owner() instanceof HostView.Foreign(var name) ? named(name).stream() : Stream.empty())
+                .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name, _)
+                        ? named(name).stream()
+                        : Stream.empty())
                 .findFirst();
     }
 

@@ -189,7 +189,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         facts.put("run/" + at, describeRunState(unit, serves));
                         unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), SECOND_MANIFEST));
                     }
-                    case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
+                    case HostView.Foreign(var name, _) -> facts.put("unit/" + at, "run by " + name);
                     case HostView.Pod _, HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
                 }
             }

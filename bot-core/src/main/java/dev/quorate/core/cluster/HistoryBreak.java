@@ -164,10 +164,13 @@ public record HistoryBreak(
                 && data.end().filter(end -> end.index() >= firstLost).isPresent();
     }
 
-    /// Places a database by its keys alone. One with writes of both sides stays unplaced.
+    /// Places a database by its keys alone. One with writes of both sides is placed only if the cluster differs.
     Timeline locate(DatabaseEnd stored) {
         if (stored.contradicts(lostCreations, List.of())) {
             return Timeline.CURRENT;
+        }
+        if (stored.shared() == Shared.NO && beginsWithLostWrite(stored)) {
+            return Timeline.LOST;
         }
         if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
             return beginsWithLostWrite(stored) ? Timeline.UNKNOWN : Timeline.CURRENT;

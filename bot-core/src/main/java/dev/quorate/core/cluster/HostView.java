@@ -216,7 +216,12 @@ public sealed interface HostView {
     record Unit(UnitFacts facts) implements Owner {}
 
     /// Something else restarts etcd here and would undo or disrupt our steps: kubelet, a container runtime, k3s.
-    record Foreign(String name) implements Owner {}
+    /// `folder` is where the host has the data of a container. Its text is empty if none was found there.
+    record Foreign(String name, Optional<String> folder) implements Owner {
+        public Foreign(String name) {
+            this(name, Optional.empty());
+        }
+    }
 
     /// The host is a pod of a StatefulSet. Its machine id is the UID of its claim, and its boot id that of the pod.
     record Pod(PodFacts facts) implements Owner {}
@@ -654,6 +659,15 @@ public sealed interface HostView {
     /// Empty if the host was not reached, or has no data directory.
     default Optional<DataDirectory> data() {
         return seen().flatMap(Facts::data);
+    }
+
+    /// The folder of the host in which etcd has its data. A container's mounts decide, because they are known also
+    /// where its data cannot be read. The text is empty if nothing is mounted there.
+    default Optional<String> dataFolder() {
+        return seen().flatMap(facts -> facts.owner() instanceof Foreign(_, var folder) ? folder : Optional.empty())
+                .or(() -> unit().filter(unit -> unit.container().isPresent())
+                        .map(unit -> unit.onHost("ETCD_DATA_DIR").orElse("")))
+                .or(() -> data().map(DataDirectory::path));
     }
 
     /// Whose write-ahead log the data directory holds.

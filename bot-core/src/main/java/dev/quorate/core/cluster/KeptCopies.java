@@ -146,10 +146,36 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
+    /// The folders of a host that etcd does not use now: the data-dir of a container that has no volume there, and
+    /// the folder from which the member last served.
+    public List<String> listEarlierFolders(HostView host) {
+        var present = host.dataFolder();
+        if (present.isEmpty() || host.pod().isPresent()) {
+            return List.of();
+        }
+        var unmounted = host.unit().filter(_ -> present.get().isEmpty()).flatMap(unit -> unit.setting("ETCD_DATA_DIR"));
+        var former = Optional.ofNullable(seen.lineage().trail().folders().get(host.address()));
+        return Stream.concat(unmounted.stream(), former.stream())
+                .filter(folder -> !folder.equals(present.get()))
+                .distinct()
+                .toList();
+    }
+
+    /// What was read of a `member` directory that etcd does not use.
+    public Optional<AsideCopy> findAt(Address host, String path) {
+        return seen.aside().stream()
+                .filter(copy -> copy.host().equals(host) && copy.path().equals(path))
+                .findFirst();
+    }
+
     /// The directories to rebuild from. A high revision may be of another history, so these are only a recovery's copy
-    /// of its survivor and the last data of a host, and neither if a restore has come since.
+    /// of its survivor and the last data of a host, and neither if a restore has come since. While a loss is open,
+    /// each one counts in which a plan has set lost writes aside.
     public Stream<AsideCopy> recoverableCopies() {
-        return seen.aside().stream().filter(this::isOfThisHistory);
+        return seen.aside().stream()
+                .filter(aside -> aside.suffix().startsWith(PLAN_MARKER))
+                .filter(aside -> isOfThisHistory(aside)
+                        || (!isSettled(aside) && Copy.of(aside, seen.lineage()).timeline() == Copy.Timeline.LOST));
     }
 
     /// A restore that never served has added nothing. But after a loss, what it has set aside may be the emptied
@@ -163,24 +189,29 @@ public record KeptCopies(ClusterState seen) {
     /// A plan's suffixes sort by time.
     private boolean isOfThisHistory(AsideCopy aside) {
         var suffix = aside.suffix();
-        return suffix.startsWith(PLAN_MARKER)
-                && !suffix.endsWith(DISPLACED)
+        return !suffix.endsWith(DISPLACED)
                 && (suffix.endsWith(COPY_SUFFIX) || (hasNoDataOfItsOwn(aside.host()) && !wasGivenUp(aside)))
                 && seen.lineage().setAside().keySet().stream()
                         .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
     }
 
-    /// Whether it was set aside before people last chose the data to go on with, and does not fit what has served
-    /// since.
+    /// Whether it was set aside before people last chose the data to go on with.
+    private boolean isSettled(AsideCopy aside) {
+        return seen.lineage()
+                .snapshots()
+                .settled()
+                .map(time -> PLAN_MARKER + V2Backups.NAME_TIME.format(time.atOffset(ZoneOffset.UTC)))
+                .filter(suffix -> aside.suffix().compareTo(suffix) <= 0)
+                .isPresent();
+    }
+
+    /// Whether it is from before that choice, and does not fit what has served since.
     private boolean wasGivenUp(AsideCopy aside) {
         var lineage = seen.lineage();
-        var settled = lineage.snapshots().settled().orElse(null);
-        if (settled == null
-                || lineage.continuity().openBreak().isPresent()
-                || aside.suffix().compareTo(PLAN_MARKER + V2Backups.NAME_TIME.format(settled.atOffset(ZoneOffset.UTC)))
-                        > 0) {
+        if (!isSettled(aside) || lineage.continuity().openBreak().isPresent()) {
             return false;
         }
+        var settled = lineage.snapshots().settled().orElseThrow();
         var hasOtherKeys = aside.database()
                 .filter(stored -> stored.contradicts(lineage.oldestKeys(), List.of()))
                 .isPresent();

@@ -168,7 +168,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         var hasKubelet = seen.facts(endpoint().address())
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) -> unit.supervisor() instanceof StaticPod;
-                    case HostView.Foreign(var name) -> name.contains("kubelet");
+                    case HostView.Foreign(var name, _) -> name.contains("kubelet");
                     case HostView.Pod _, HostView.Nobody _ -> false;
                 })
                 .orElseGet(() -> servesKubernetes(seen).orElse(false));

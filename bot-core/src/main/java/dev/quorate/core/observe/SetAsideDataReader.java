@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -17,8 +18,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
-/// and clients may have seen them.
+/// Reads the revisions of the data directories that were set aside on the hosts, or that etcd has left. They may
+/// be the highest there are, and clients may have seen them.
 record SetAsideDataReader(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
@@ -44,16 +45,33 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
     }
 
     private List<AsideCopy> readCopies(HostView host, ClusterState seen) {
+        var kept = new KeptCopies(seen);
+        var at = host.address();
         var copies = new ArrayList<AsideCopy>();
         for (var path : KeptCopies.pathsOn(host)) {
-            seen.aside().stream()
-                    .filter(copy ->
-                            copy.host().equals(host.address()) && copy.path().equals(path))
-                    .findFirst()
-                    .or(() -> readCopy(host.address(), path, seen))
+            kept.findAt(at, path).or(() -> readCopy(at, path, seen)).ifPresent(copies::add);
+        }
+        for (var folder : kept.listEarlierFolders(host)) {
+            var path = folder + "/member";
+            kept.findAt(at, path)
+                    .or(() -> readCopy(at, path, seen))
+                    .or(() -> isEmpty(host, folder) ? Optional.of(new AsideCopy(at, path, 1)) : Optional.empty())
                     .ifPresent(copies::add);
         }
         return copies;
+    }
+
+    /// Whether it is seen to have no data, as at revision 1. A folder whose disk is not mounted may have some.
+    private boolean isEmpty(HostView host, String folder) {
+        var wal = host.unit().flatMap(HostView.UnitFacts::walDirectory).orElse("");
+        var focus = new HostFocus(host.address(), "", folder, wal);
+        return cluster.hosts()
+                .observe(host.address(), Optional.of(focus), DEADLINE)
+                .seen()
+                .filter(facts -> facts.symptoms().absentMounts().isEmpty())
+                .flatMap(HostView.Facts::data)
+                .filter(data -> data.path().equals(folder) && !data.hasMember())
+                .isPresent();
     }
 
     private Optional<AsideCopy> readCopy(Address host, String path, ClusterState seen) {

@@ -78,7 +78,9 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// Like `AFTERWARDS`, but it cannot change the decision, so the card leaves it out.
         REMINDER("Afterwards: "),
         /// The approval also covers a stop of etcd on `host`, if that comes back. It is repeated when the run is done.
-        STOPS_ON_RETURN("Afterwards: ");
+        STOPS_ON_RETURN("Afterwards: "),
+        /// The plan passes over a better copy, so its approval gives up no write, and ends no loss.
+        LESSER_COPY(WARNING_LABEL);
 
         private final String label;
 

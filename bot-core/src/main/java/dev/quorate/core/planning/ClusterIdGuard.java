@@ -97,9 +97,8 @@ public final class ClusterIdGuard {
                 why,
                 seen.lineage().continuity() instanceof Continuity.Broken && seen.health() instanceof ClusterHealth.Clear
                         ? remedy.orCommand(
-                                "If somebody restored or rebuilt it on purpose, and you want to keep its present data,"
-                                        + " accept that.",
-                                BotCommand.ACCEPT_DATA_LOSS)
+                                "If somebody restored or rebuilt it, let me compare it with the copies of its data.",
+                                BotCommand.DIAGNOSE)
                         : remedy);
     }
 

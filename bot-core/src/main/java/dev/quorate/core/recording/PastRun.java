@@ -96,6 +96,9 @@ record PastRun(
     /// The cluster continues from one copy, which may lack the data that was lost in a break.
     record Rebuilds(boolean leavesLossOpen) implements Outcome {}
 
+    /// The cluster continues from a lesser copy. The mark still holds, so the next check finds what is missing.
+    record PassesOver() implements Outcome {}
+
     record Accepts(Instant breakNoticed) implements Outcome {}
 
     static PastRun of(List<RunEntry> entries) {
@@ -173,6 +176,9 @@ record PastRun(
     }
 
     private static Outcome findOutcome(Plan plan, Kind kind) {
+        if (kind != Kind.ORDINARY && plan.typedRemarks().has(Remark.Kind.LESSER_COPY)) {
+            return new PassesOver();
+        }
         var rebuilds = new Rebuilds(plan.typedRemarks().has(Remark.Kind.LOSS_STAYS_OPEN));
         return switch (kind) {
             case ORDINARY -> new Keeps();
@@ -302,6 +308,7 @@ record PastRun(
             case RESTORE -> health.id().equals(id);
             case RECOVERY ->
                 outcome instanceof MayLose
+                        || outcome instanceof PassesOver
                         || (outcome instanceof Rebuilds && health.members().size() == 1);
             case SPLIT_RECOVERY -> true;
         };

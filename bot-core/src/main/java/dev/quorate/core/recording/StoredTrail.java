@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataTrail;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -117,14 +118,15 @@ record StoredTrail(
     StoredTrail withHostsIn(ClusterState seen) {
         var known = new HashMap<>(folders);
         known.keySet().retainAll(seen.addresses());
-        for (var host : seen.addresses()) {
-            seen.data(host)
-                    .filter(data -> data.wal().isPresent() && seen.isServingAt(host))
-                    .ifPresent(data -> known.put(host, data.path()));
-            seen.pod(host)
-                    .filter(_ -> seen.isServingAt(host))
+        for (var host : seen.hosts()) {
+            // A unit may name a new folder before etcd has restarted. That one has no log yet.
+            var isInUse = host.wal().isPresent()
+                    || host.seen().map(HostView.Facts::owner).orElse(null) instanceof HostView.Foreign;
+            host.pod()
                     .flatMap(PodFacts::findDataPlace)
-                    .ifPresent(place -> known.put(host, place));
+                    .or(() -> isInUse ? host.dataFolder() : Optional.empty())
+                    .filter(place -> !place.isEmpty() && seen.isServingAt(host.address()))
+                    .ifPresent(place -> known.put(host.address(), place));
         }
         return new StoredTrail(known, gap, newIds, machines, rejoined).withMachinesIn(seen);
     }

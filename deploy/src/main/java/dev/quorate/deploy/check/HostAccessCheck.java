@@ -34,7 +34,7 @@ record HostAccessCheck(ClusterName cluster) {
             case Unit(var unit) ->
                 CheckLine.ok(name + ": login and sudo work, " + unit.name() + " is " + unit.activeState() + " ("
                         + unit.subState() + ")" + data + ", " + millis + " ms");
-            case Foreign(var owner) ->
+            case Foreign(var owner, _) ->
                 CheckLine.warn(
                         name + ": login and sudo work, but " + owner + " manages this etcd and would undo a repair",
                         "replace members of this cluster with the tools of " + owner);

@@ -127,7 +127,11 @@ final class PodRebuildTest {
 
         assertThat(answer.text())
                 .contains(
-                        "All writes since the snapshot", "3 h old", "revision 100", "stop etcd-0", "accept data loss");
+                        "All writes since the snapshot",
+                        "3 h old",
+                        "revision 100",
+                        "stop etcd-0",
+                        "new id, so ask `diagnose`");
         assertThat(answer.script())
                 .containsSubsequence(
                         "file='/my snapshots/one.db'",

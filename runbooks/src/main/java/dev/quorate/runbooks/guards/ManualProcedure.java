@@ -362,7 +362,7 @@ public final class ManualProcedure {
                 ManualShellCommands.START_IF_HAS_DATA));
         steps.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
                 + " configuration, and reload me (`systemctl reload quorate`).");
-        steps.add("Ask me " + BotCommand.ACCEPT_DATA_LOSS + " if I then report lost data. That ends the report.");
+        steps.add("Ask me " + BotCommand.DIAGNOSE + ", which says whether data is still missing.");
         return toRefusal(
                 "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
                         + ") will be lost."

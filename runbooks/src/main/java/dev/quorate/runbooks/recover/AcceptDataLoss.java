@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.facts.ClientRestarts;
+import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -189,6 +190,13 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         Remark.Kind.DATA_RISK,
                         "My change log has the lost data up to " + reach.describe()
                                 + ". I will no longer advise restoring it."));
+        for (var directory : Survey.of(seen).listDirectoriesWithLostData()) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    directory.describeDirectory()
+                            + (directory.history() == Candidate.History.BEFORE_LOSS ? " has" : " may have")
+                            + " data that the cluster lacks. I will no longer advise going back to it.");
+        }
         remarks.add(CHANGES_NOTHING);
         remarks.add(Remark.Kind.AFTERWARDS, new ClientRestarts(seen.lineage().clients()).advise());
         remarks.add(SAVE_KEPT_DATA);

@@ -313,8 +313,14 @@ public final class ClusterWithoutQuorum {
                 .flatMap(one -> one.copy().stream())
                 .map(Copy::timeline)
                 .findFirst();
-        return SnapshotWarnings.warnOfNewerCopies(
-                seen, Copy.atRevision(id, most, seen.lineage()).in(side.orElse(Copy.Timeline.UNKNOWN)));
+        var kept = Copy.atRevision(id, most, seen.lineage()).in(side.orElse(Copy.Timeline.UNKNOWN));
+        var remarks = new Remarks.Builder();
+        remarks.addAll(new NewerCopyWarnings(seen, kept).list(_ -> true, seen.before()));
+        if (keptMembers.stream()
+                .allMatch(one -> one.copy().filter(survey()::hasBetterCopyThan).isPresent())) {
+            remarks.add(SnapshotWarnings.LESSER_COPY);
+        }
+        return remarks.build();
     }
 
     /// Whether these survivors are a majority of the voters.

@@ -31,7 +31,7 @@ record NewerCopyWarnings(ClusterState seen, Copy kept) {
                         .isPresent())
                 .limit(MAX_RESTORES);
         var backup = losses.stream()
-                .filter(one -> one.location() instanceof Location.Backup)
+                .filter(one -> one.location() instanceof Location.Backup || one.location() instanceof Location.Folder)
                 .limit(1);
         var remarks = new Remarks.Builder();
         Stream.concat(Stream.concat(restores, backup).map(this::describe), sighting.flatMap(this::describe).stream())
@@ -65,6 +65,9 @@ record NewerCopyWarnings(ClusterState seen, Copy kept) {
                             : "To use that copy")
                     + " instead, stop etcd on every host, and move each existing `member` directory aside. Then rename"
                     + " the copy to `member`, and ask " + new RebuildCommands(seen).recover(aside.host()) + ".";
+        }
+        if (newer.location() instanceof Location.Folder(var host, var path)) {
+            return "the earlier folder " + path + " on " + host + " has " + amount + ".";
         }
         var reach = newer.reach().orElseThrow();
         return (reach.usesLog()

@@ -99,7 +99,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     private Optional<Refusal> refuseForeignManager() {
         for (var host : cluster.memberHosts()) {
             var owner = cluster.seen().facts(host).map(HostView.Facts::owner);
-            if (owner.orElse(null) instanceof HostView.Foreign(var manager)) {
+            if (owner.orElse(null) instanceof HostView.Foreign(var manager, _)) {
                 return Optional.of(offerKeysFirst(refusals.foreignWithoutQuorum(
                         host, manager, cluster.memberHosts().size())));
             }

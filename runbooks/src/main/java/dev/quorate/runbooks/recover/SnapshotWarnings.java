@@ -34,6 +34,11 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                     + " loss until the data is restored, or until "
                     + BotCommand.ACCEPT_DATA_LOSS + " is approved.");
 
+    static final Remark LESSER_COPY = Remark.of(
+            Remark.Kind.LESSER_COPY,
+            "Another copy has more data than this plan keeps. I will report the missing writes as lost until they are"
+                    + " back, or until " + BotCommand.ACCEPT_DATA_LOSS + " is approved.");
+
     Remarks remarks() {
         var doubts = new Remarks.Builder();
         snapshot.proof()
@@ -65,9 +70,21 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
                 .filter(open -> !bringsBack(open))
                 .isPresent()) {
             doubts.add(LOSS_STAYS_OPEN);
+        } else if (passesOverBetterCopy()) {
+            doubts.add(LESSER_COPY);
         }
         snapshot.describeUsers().ifPresent(words -> doubts.add(Remark.Kind.WARNING, words));
         return doubts.build();
+    }
+
+    /// A restore raises the revision, so its own result is no proof that to repeat it loses anything.
+    private boolean passesOverBetterCopy() {
+        var lineage = seen.lineage();
+        var isRepeated = lineage.continuity().openBreak().isEmpty()
+                && lineage.snapshots().restored().equals(Optional.of(snapshot.fileName()));
+        return !isRepeated
+                && moment.stream().allMatch(known -> known.revision().isPresent())
+                && Survey.of(seen).hasBetterCopyThan(restoredData());
     }
 
     /// A file that cannot be placed, such as another tool's, must be older than the loss or go beyond the present data.
@@ -162,17 +179,6 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
     private boolean isOfSameSpan(Snapshot one) {
         return findSpan().isPresent()
                 && seen.schedule().changeLog().findSpanOf(one).equals(findSpan());
-    }
-
-    /// Warns of each copy outside the members that has newer data than the one that a plan keeps.
-    static Remarks warnOfNewerCopies(ClusterState seen, Copy kept) {
-        var remarks = new Remarks.Builder();
-        remarks.addAll(new NewerCopyWarnings(seen, kept).list(_ -> true, seen.before()));
-        if (kept.timeline() == Copy.Timeline.CURRENT
-                && seen.catalog().findOfLostHistory().isPresent()) {
-            remarks.add(LOSS_STAYS_OPEN);
-        }
-        return remarks.build();
     }
 
     private List<String> warnOfSnapshotData(SnapshotCatalog catalog) {

@@ -104,7 +104,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
 
     private Optional<Refusal> checkRetirement(Member member) {
         if (now.seen().facts(member.address()).map(HostView.Facts::owner).orElse(null)
-                instanceof HostView.Foreign(var manager)) {
+                instanceof HostView.Foreign(var manager, _)) {
             return Optional.of(refusals.foreignManager(member.address(), manager));
         }
         return findHostToRetire(member)

@@ -93,7 +93,8 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Planned planByHost(PlanContext now, RefusalFactory refusals, Member member) {
         var at = member.address();
-        if (now.seen().facts(at).map(HostView.Facts::owner).orElse(null) instanceof HostView.Foreign(var manager)) {
+        if (now.seen().facts(at).map(HostView.Facts::owner).orElse(null)
+                instanceof HostView.Foreign(var manager, _)) {
             return refusals.foreignManager(at, manager);
         }
         return now.seen()

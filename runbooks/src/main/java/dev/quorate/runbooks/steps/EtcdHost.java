@@ -39,7 +39,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
             case HostView.Unreached unreached -> Optional.of(refusals.hostUnreached(unreached));
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {
-                    case HostView.Foreign(var name) -> Optional.of(refusals.foreignManager(address, name));
+                    case HostView.Foreign(var name, _) -> Optional.of(refusals.foreignManager(address, name));
                     case HostView.Pod(var pod) ->
                         Optional.of(refusals.foreignManager(
                                 address, "the StatefulSet " + pod.set().name()));

@@ -342,9 +342,11 @@ final class SurveyTest {
                 describe(newest) + ", then the keys of revision " + withKeys.revision() + "; or: " + describe(earlier);
             case WayOut.ReadVolume(var pod) -> "read the volume of " + number(pod);
             case WayOut.StopToRead(var hosts) -> "stop " + number(hosts.getFirst());
+            case WayOut.ReturnToFolders(var folders, _) ->
+                "return to " + folders.getFirst().describeDirectory();
             case WayOut.LookInFolders(var folders, var otherwise) ->
-                "look in " + folders.getFirst().path() + " on "
-                        + number(folders.getFirst().host()) + ", else " + describe(otherwise);
+                "look in " + folders.getFirst().describeDirectory().replace("10.0.1.", "") + ", else "
+                        + describe(otherwise);
             case WayOut.AskAboutBackup(var backup, var otherwise) ->
                 "ask about the backup on " + number(backup.host().orElseThrow()) + ", else " + describe(otherwise);
             case WayOut.RestoreAgain _ -> "restore the same file again";

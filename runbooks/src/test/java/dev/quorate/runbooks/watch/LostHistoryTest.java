@@ -97,7 +97,8 @@ final class LostHistoryTest {
         assertThat(bot.message().text()).doesNotContain("Resolved");
         assertThat(ask("health"))
                 .startsWith("prod is up, but some of its data is missing")
-                .contains("restore cluster from " + newestSnapshot(), "`accept data loss`");
+                .contains("restore cluster from " + newestSnapshot())
+                .doesNotContain("accept data loss");
 
         bot.runs("restore cluster from latest");
         bot.seconds(30);
@@ -414,7 +415,7 @@ final class LostHistoryTest {
 
     @Test
     void accepting_a_loss_ends_its_incident_and_not_the_next_one() throws InterruptedException {
-        assertThat(ask("accept data loss")).contains("I have recorded no loss that is still open.");
+        assertThat(ask("accept data loss")).contains("I know of no lost data and no mass deletion.");
         bot.runs("save snapshot");
         comeBackEmpty(1, 2, 3);
         write(50);

@@ -226,7 +226,8 @@ public final class HostFactsParser {
             return new Foreign(installed.get());
         }
         if (foreign.isPresent() && inContainer.filter(one -> !one.stopped()).isEmpty()) {
-            return new Foreign(foreign.get());
+            return new Foreign(
+                    foreign.get(), report.value("folder").map(path -> ScriptArguments.isPath(path) ? path : ""));
         }
         return unit.<Owner>map(Unit::new)
                 .orElseGet(() -> new Nobody(portOwners.describe() + "; " + explainMissingUnit()));

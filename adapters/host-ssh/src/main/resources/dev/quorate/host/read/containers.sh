@@ -15,6 +15,18 @@ pod_processes() {
   done
 }
 
+# The host's folder with the data of an etcd in a container, by its open database and its mounts, whatever the engine.
+# Behind a published port, the holder is a proxy, so etcd must be the only one on the host.
+container_folder() { # PID-OF-THE-HOLDER
+  grep -qsx etcd "/proc/$1/comm" || set -- $(grep -lsx etcd /proc/[0-9]*/comm | cut -d / -f 3)
+  [ $# = 1 ] || return 0
+  inside=$(find "/proc/$1/fd" -lname '*/member/snap/db' -printf '%l\n' -quit 2>/dev/null)
+  awk -v inside="${inside%/member/snap/db}" '{ sub(/\/$/, "", $4); sub(/\/$/, "", $5) }
+    NR == FNR && index(inside "/", $5 "/") == 1 && length($5) >= most { most = length($5); device = $3; path = $4 substr(inside, most + 1) }
+    NR > FNR && inside && $3 == device && index(path "/", $4 "/") == 1 { print $5 substr(path, length($4) + 1); exit }
+  ' "/proc/$1/mountinfo" /proc/self/mountinfo
+}
+
 pod_log() { ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 1; }
 
 # Hints from a manifest, as look.sh takes them.

@@ -48,6 +48,7 @@ while [ "${rest#*pid=}" != "$rest" ]; do
     case $line in 0::/?* | *:name=systemd:/?*) groups="$groups${line#*:*:}$newline" ;; esac
   done < "/proc/$pid/cgroup"
   say holder "$pid $name$newline$groups"
+  case $groups$name in *docker* | *libpod* | *containerd* | *rootlessport) say folder "$(container_folder "$pid")" ;; esac
   case $holder$name in *.service*) ;; etcd*) case $groups in
     /user.slice/* | /machine.slice/*/*) ;;
     # Without a session of logind, what a person starts stays in the unit that let them in.

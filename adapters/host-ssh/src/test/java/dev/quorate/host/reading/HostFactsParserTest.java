@@ -276,6 +276,20 @@ final class HostFactsParserTest {
     }
 
     @Test
+    void a_container_without_a_unit_tells_its_folder_if_that_is_a_plain_path() {
+        var report = Fixtures.text("look-running.out")
+                .replace("/system.slice/etcd2.service\n", "/system.slice/docker-1.scope\n");
+        assertThat(reading("folder\0/opt/etcd\0" + report, Optional.empty())
+                        .parseFacts(MIDDLE)
+                        .owner())
+                .isEqualTo(new HostView.Foreign("docker", Optional.of("/opt/etcd")));
+        assertThat(reading("folder\0/opt/$(etcd)\0" + report, Optional.empty())
+                        .parseFacts(MIDDLE)
+                        .owner())
+                .isEqualTo(new HostView.Foreign("docker", Optional.of("")));
+    }
+
+    @Test
     void a_unit_that_is_called_after_kubernetes_is_not_foreign() {
         var report = Fixtures.text("look-running.out")
                 .replace("/system.slice/etcd2.service\n", "/kube.slice/k3s-etcd.service\n");

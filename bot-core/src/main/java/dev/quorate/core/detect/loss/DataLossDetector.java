@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.facts.ClientRestarts;
-import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Clue;
@@ -132,7 +131,7 @@ public final class DataLossDetector implements Detector {
                                 + " that serves."))
                 .meaning("The other pods may have started a new cluster on empty volumes. Do not replace or remove any"
                         + " member.")
-                .curedBy(adviseRebuild(seen));
+                .curedBy(RebuildAdvice.adviseBesideQuorum(Survey.of(seen)));
     }
 
     private static Finding hostAheadFinding(Copies copies, Address host) {
@@ -163,13 +162,7 @@ public final class DataLossDetector implements Detector {
             // A second survivor may serve, and have more. The finding on the sides asks which one to keep.
             return List.of();
         }
-        return adviseRebuild(seen);
-    }
-
-    private static List<Cure> adviseRebuild(ClusterState seen) {
-        var absent = new AbsentPodCures(seen);
-        return absent.adviseBringBackOrElse(
-                new RebuildAdvice(Survey.of(seen), absent.pods().isEmpty()).cures());
+        return RebuildAdvice.adviseBesideQuorum(Survey.of(seen));
     }
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {

@@ -1,6 +1,5 @@
 package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
@@ -9,14 +8,12 @@ import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ClientRestarts;
-import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.survey.Candidate;
+import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.Survey;
-import dev.quorate.core.detect.survey.WayOut;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -36,13 +33,10 @@ record LostDataFinding(Survey survey, Copies copies, Sighting then) {
         if (isOnMember || DataComparison.of(seen(), copies.cluster()) instanceof DataComparison.Different) {
             return finding.meaning(describeIds().strip());
         }
-        var ending = openBreak().isEmpty()
-                ? ""
-                : " I report this loss until the data is recovered or restored, or until " + BotCommand.ACCEPT_DATA_LOSS
-                        + " is approved.";
+        var ending = openBreak().isEmpty() ? "" : " I report this loss until the data is back, or people give it up.";
         var restarts = " " + new ClientRestarts(seen().lineage().clients()).explain();
         return finding.meaning(describeIds() + describeCopies() + restarts + ending)
-                .curedBy(advise());
+                .curedBy(RebuildAdvice.adviseBesideQuorum(survey));
     }
 
     private String summarize() {
@@ -105,7 +99,11 @@ record LostDataFinding(Survey survey, Copies copies, Sighting then) {
         var volumes = ObservedPod.all(seen())
                 .filter(ObservedPod::mayHaveUnreadData)
                 .map(pod -> "the volume of " + pod.name());
-        var kept = Stream.of(volumes, snapshots, new KeptCopies(seen()).setAside().stream())
+        var folders = survey.listDirectoriesWithLostData().stream()
+                .filter(one ->
+                        one.location() instanceof Location.Folder && one.copy().isPresent())
+                .map(Candidate::describeDirectory);
+        var kept = Stream.of(folders, volumes, snapshots, new KeptCopies(seen()).setAside().stream())
                 .flatMap(places -> places)
                 .toList();
         if (!kept.isEmpty()) {
@@ -123,22 +121,6 @@ record LostDataFinding(Survey survey, Copies copies, Sighting then) {
 
     private static String describe(Snapshot snapshot) {
         return snapshot.path() + " (revision " + snapshot.revision() + ")";
-    }
-
-    /// A host that is away may have all of the data, so it is asked for before a restore gives up the newer writes.
-    private List<Cure> advise() {
-        var seen = seen();
-        var absent = new AbsentPodCures(seen);
-        var away = seen.voterHosts().stream()
-                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
-                .toList();
-        var cures = new RebuildAdvice(survey, away.isEmpty() && absent.pods().isEmpty()).cures();
-        if (cures.isEmpty()) {
-            return cures;
-        }
-        return away.isEmpty() || survey.wayOut() instanceof WayOut.StopToRead
-                ? absent.adviseBringBackOrElse(cures)
-                : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
     }
 
     private Optional<HistoryBreak> openBreak() {

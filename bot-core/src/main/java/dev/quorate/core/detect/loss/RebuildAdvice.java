@@ -16,10 +16,13 @@ import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.DataMove;
+import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.EmptyPodHolds;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
+import dev.quorate.core.detect.survey.Candidate.Condition;
 import dev.quorate.core.detect.survey.Candidate.History;
 import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.RebuildCommands;
@@ -60,6 +63,22 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
         return advise(survey.wayOut());
     }
 
+    /// A host that is away may have all of the data, so it is asked for before a lesser copy is used.
+    static List<Cure> adviseBesideQuorum(Survey survey) {
+        var seen = survey.seen();
+        var absent = new AbsentPodCures(seen);
+        var away = seen.voterHosts().stream()
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
+                .toList();
+        var cures = new RebuildAdvice(survey, away.isEmpty() && absent.pods().isEmpty()).cures();
+        if (cures.isEmpty()) {
+            return cures;
+        }
+        return away.isEmpty() || survey.wayOut() instanceof WayOut.StopToRead
+                ? absent.adviseBringBackOrElse(cures)
+                : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
+    }
+
     private List<Cure> advise(WayOut way) {
         return switch (way) {
             case WayOut.KeepServing(var obstacles) ->
@@ -69,6 +88,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
             case WayOut.RestoreThenRevert both -> adviseRestoreThenRevert(both);
             case WayOut.ReadVolume(var pod) -> adviseUnread(pod);
             case WayOut.StopToRead(var hosts) -> adviseStops(hosts);
+            case WayOut.ReturnToFolders(var folders, _) -> new FolderAdvice(seen(), folders).adviseReturn();
             case WayOut.LookInFolders(var folders, var otherwise) ->
                 new FolderAdvice(seen(), folders).askOrElse(new RebuildAdvice(survey, false).advise(otherwise));
             case WayOut.AskAboutBackup(var backup, var otherwise) -> askAboutBackup(backup, otherwise);
@@ -344,6 +364,12 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     private List<Cure> adviseAccepting() {
         if (seen().lineage().continuity().openBreak().isEmpty()) {
             return List.of();
+        }
+        // People have been asked about the folders, and about the backups that they have made themselves.
+        for (var one : survey.listDirectoriesWithLostData()) {
+            if (one.location() instanceof Location.Backup(var aside) && one.condition() == Condition.UNREACHABLE) {
+                return DataMove.adviseBackupByHand(aside, commands().recover(aside.host()), seen());
+            }
         }
         var backup = new V2Backups(seen()).listOwn().stream().findFirst();
         if (!mayAsk) {

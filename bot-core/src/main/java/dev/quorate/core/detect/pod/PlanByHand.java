@@ -116,7 +116,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
                         + ", revision " + file.revision()
                         + ") on my machine. To run them elsewhere, copy that file into your current directory."));
         if (plan.makesItAnew()) {
-            words.add("The cluster gets a new id, so ask " + BotCommand.ACCEPT_DATA_LOSS + " afterwards.");
+            words.add("The cluster gets a new id, so ask " + BotCommand.DIAGNOSE + " afterwards.");
         }
         plan.typedRemarks().forAfterwards().map(Remark::words).forEach(words::add);
         words.add("They need jq. If they fail, delete no pod, and ask " + BotCommand.DIAGNOSE + ".");

@@ -63,6 +63,14 @@ public record Candidate(Location location, Optional<Copy> copy, History history,
         };
     }
 
+    /// For people: `/srv/etcd on 10.0.1.1 (revision 298)`. Only for a backup or a folder.
+    public String describeDirectory() {
+        var path = location instanceof Location.Backup(var aside) ? aside.path() : ((Location.Folder) location).path();
+        return path + " on " + host().orElseThrow()
+                + copy.map(read -> " (revision " + read.extent().revision() + ")")
+                        .orElse("");
+    }
+
     public Optional<RestoreReach> reach() {
         return location instanceof Location.Restore(var reach) ? Optional.of(reach) : Optional.empty();
     }

@@ -177,6 +177,7 @@ record CandidateLister(ClusterState seen) {
     List<Candidate> listBackups() {
         var ofThisHistory = new KeptCopies(seen).recoverableCopies().toList();
         var backups = seen.aside().stream()
+                .filter(aside -> !aside.name().equals("member"))
                 .sorted(Comparator.comparing(AsideCopy::host).thenComparing(AsideCopy::path))
                 .map(aside -> toBackup(aside, ofThisHistory.contains(aside)));
         return Copy.furthestFirst(backups.toList(), Candidate::copy);
@@ -217,31 +218,23 @@ record CandidateLister(ClusterState seen) {
     List<Candidate> listFolders() {
         var folders = new ArrayList<Candidate>();
         for (var host : seen.addresses().stream().sorted().toList()) {
-            var unmounted = seen.unit(host)
-                    .filter(unit -> unit.container().isPresent()
-                            && unit.onHost("ETCD_DATA_DIR").isEmpty())
-                    .flatMap(unit -> unit.setting("ETCD_DATA_DIR"));
-            var former = ObservedPod.at(host, seen)
-                    .map(ObservedPod::findEarlierPlace)
-                    .orElseGet(() -> Optional.ofNullable(
-                                    seen.lineage().trail().folders().get(host))
-                            .filter(path -> hasLeftFolder(host, path)));
-            Stream.concat(unmounted.stream(), former.stream())
-                    .distinct()
-                    .forEach(path -> folders.add(new Candidate(
-                            new Location.Folder(host, path), Optional.empty(), History.OURS, Condition.UNREAD)));
+            var ofPod = ObservedPod.at(host, seen).flatMap(ObservedPod::findEarlierPlace);
+            var ofHost = seen.host(host)
+                    .map(new KeptCopies(seen)::listEarlierFolders)
+                    .orElse(List.of());
+            Stream.concat(ofPod.stream(), ofHost.stream()).forEach(path -> folders.add(toFolder(host, path)));
         }
-        return folders;
+        return Copy.furthestFirst(folders, Candidate::copy);
     }
 
-    /// A container's mounts decide, because they are known also where its data directory cannot be found or read.
-    private boolean hasLeftFolder(Address host, String folder) {
-        return seen.unit(host)
-                .filter(unit -> unit.container().isPresent())
-                .map(unit -> unit.onHost("ETCD_DATA_DIR").orElse(""))
-                .or(() -> seen.data(host).map(HostView.DataDirectory::path))
-                .filter(present -> !present.equals(folder))
-                .isPresent();
+    private Candidate toFolder(Address host, String path) {
+        var copy = new KeptCopies(seen).findAt(host, path + "/member").map(aside -> Copy.of(aside, seen.lineage()));
+        return new Candidate(
+                new Location.Folder(host, path),
+                copy,
+                copy.map(CandidateLister::placeOf).orElse(History.OURS),
+                copy.map(read -> read.isEmpty() ? Condition.EMPTY : Condition.USABLE)
+                        .orElse(Condition.UNREAD));
     }
 
     /// The restore that loses no write comes first, then the one that the snapshots point to, and then the furthest.

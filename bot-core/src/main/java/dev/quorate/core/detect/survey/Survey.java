@@ -105,33 +105,76 @@ public final class Survey {
                 : withoutQuorum();
         for (var backup : backups) {
             if (backup.condition() == Condition.SET_ASIDE_BY_HAND && hasMoreThan(backup, way)) {
-                return new WayOut.AskAboutBackup(backup, way);
+                return preferFolders(new WayOut.AskAboutBackup(backup, way));
             }
         }
+        return preferFolders(way);
+    }
+
+    /// A folder has its log too, so it comes before a restore that has as much.
+    private WayOut preferFolders(WayOut way) {
         var hasOriginal = bestMember()
                 .filter(best -> serving.isEmpty()
                         ? best.history() != History.SINCE_LOSS
                         : best.history() == History.BEFORE_LOSS)
                 .isPresent();
-        var unread = folders.stream()
-                .map(folder -> (Location.Folder) folder.location())
+        var possible = listPossibleFolders()
+                .filter(one -> findSource(way)
+                        .filter(source -> !serving.equals(Optional.of(source)) && isAhead(source, one))
+                        .isEmpty())
                 .toList();
-        return hasOriginal || unread.isEmpty() ? way : new WayOut.LookInFolders(unread, way);
+        if (possible.stream()
+                .anyMatch(one -> one.isFit()
+                        && (hasMoreThan(one, way) || (one.history() == History.BEFORE_LOSS && !hasOriginal)))) {
+            return new WayOut.ReturnToFolders(possible, way);
+        }
+        return hasOriginal || possible.isEmpty() ? way : new WayOut.LookInFolders(possible, way);
     }
 
-    private boolean hasMoreThan(Candidate backup, WayOut way) {
+    private Stream<Candidate> listPossibleFolders() {
+        return folders.stream()
+                .filter(one -> one.condition() != Condition.EMPTY && one.history() != History.SINCE_LOSS);
+    }
+
+    /// The earlier folders and the backups on the hosts that have lost data, and the folders that may have it.
+    public List<Candidate> listDirectoriesWithLostData() {
+        var ofLostData = backups.stream().filter(one -> one.history() == History.BEFORE_LOSS);
+        return Stream.concat(listPossibleFolders(), ofLostData).toList();
+    }
+
+    private boolean hasMoreThan(Candidate one, WayOut way) {
+        return way instanceof WayOut.NothingLeft
+                || findSource(way).filter(source -> isAhead(one, source)).isPresent();
+    }
+
+    /// The copy that this way prefers. Empty if there is none, or if more must be read first.
+    private Optional<Candidate> findSource(WayOut way) {
         return switch (way) {
-            case WayOut.KeepServing _ -> isAhead(backup, serving.orElseThrow());
-            case WayOut.Rebuild rebuild -> isAhead(backup, rebuild.source());
-            case WayOut.Choose choose -> isAhead(backup, choose.first().source());
-            case WayOut.RestoreThenRevert both -> isAhead(backup, both.newest().source());
-            case WayOut.NothingLeft _ -> true;
-            case WayOut.ReadVolume _,
-                    WayOut.StopToRead _,
-                    WayOut.RestoreAgain _,
-                    WayOut.LookInFolders _,
-                    WayOut.AskAboutBackup _ -> false;
+            case WayOut.KeepServing _ -> serving;
+            case WayOut.ReturnToFolders(var best, _) -> Optional.of(best.getFirst());
+            case WayOut.LookInFolders(_, var otherwise) -> findSource(otherwise);
+            case WayOut.Rebuild _, WayOut.Choose _, WayOut.RestoreThenRevert _, WayOut.AskAboutBackup _ ->
+                listRebuilds(way).findFirst().map(WayOut.Rebuild::source);
+            case WayOut.ReadVolume _, WayOut.StopToRead _, WayOut.RestoreAgain _, WayOut.NothingLeft _ ->
+                Optional.empty();
         };
+    }
+
+    /// Whether a plan that goes on from `kept` passes over a better copy. To go back before a deletion is a choice
+    /// and no loss, and so is any plan for a cluster that serves all of its data.
+    public boolean hasBetterCopyThan(Copy kept) {
+        var way = wayOut();
+        var advised = way instanceof WayOut.RestoreThenRevert both ? findSource(both.earlier()) : findSource(way);
+        var isDown = seen.health() instanceof ClusterHealth.NoQuorum;
+        return lossesOf(kept).stream()
+                .anyMatch(one -> advised.equals(Optional.of(one))
+                        ? !advised.equals(serving)
+                                && (isDown
+                                        || kept.lineage()
+                                                .continuity()
+                                                .openBreak()
+                                                .isPresent())
+                        : one.isFit() && one.copy().orElseThrow().isAcrossBreakFrom(kept));
     }
 
     private WayOut besideQuorum(Copies copies) {
@@ -340,6 +383,7 @@ public final class Survey {
             case WayOut.Rebuild rebuild -> Stream.of(rebuild);
             case WayOut.Choose(var first, var second) -> Stream.of(first, second);
             case WayOut.RestoreThenRevert(var newest, _, var earlier) -> Stream.of(newest, earlier);
+            case WayOut.ReturnToFolders(_, var otherwise) -> listRebuilds(otherwise);
             case WayOut.LookInFolders(_, var otherwise) -> listRebuilds(otherwise);
             case WayOut.AskAboutBackup(var backup, var otherwise) ->
                 Stream.concat(

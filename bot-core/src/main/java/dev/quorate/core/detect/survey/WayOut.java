@@ -32,8 +32,11 @@ public sealed interface WayOut {
     /// These members run, and their files can be compared only once they have stopped.
     record StopToRead(List<Address> hosts) implements WayOut {}
 
+    /// etcd no longer uses these folders. The first was read, and has the best copy.
+    record ReturnToFolders(List<Candidate> folders, WayOut otherwise) implements WayOut {}
+
     /// The data may lie intact in one of these folders, which only a person can tell.
-    record LookInFolders(List<Location.Folder> folders, WayOut otherwise) implements WayOut {}
+    record LookInFolders(List<Candidate> folders, WayOut otherwise) implements WayOut {}
 
     /// A backup that somebody has made by hand has more than `otherwise` keeps. They may have set it aside for a
     /// reason.
