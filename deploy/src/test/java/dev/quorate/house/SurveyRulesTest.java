@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.survey.RebuildCommands;
@@ -120,19 +118,15 @@ final class SurveyRulesTest {
     @Test
     void only_the_survey_asks_which_restore_is_best() {
         assertThat(callersOf(RestoreChoice.class, "of")).containsExactly("LatestRestoreGuard", "Survey");
-        assertThat(callersOf(KeptCopies.class, "restoresAheadOf", "snapshotsAheadOf", "snapshotsBeyond"))
-                .containsExactly("KeptCopies");
         assertThat(callersOf(SnapshotCatalog.class, "bestToRestore"))
                 .containsExactly(
                         "ClusterState", "DeletionLocator", "OffSiteVerifier", "RestoreChoice", "SnapshotFetcher");
     }
 
-    /// `Copies` does in a deprecated method, and a growing lone member is its own way back.
+    /// A growing lone member is its own way back.
     @Test
     void one_class_writes_the_command_of_a_recovery() {
-        assertThat(callersOf(BotCommand.class, "recover"))
-                .containsExactly("Copies", "GrowthPlanner", "RebuildCommands");
-        assertThat(callersOf(Copies.class, "rescueCommand", "rescueRemedy")).containsExactly("Copies");
+        assertThat(callersOf(BotCommand.class, "recover")).containsExactly("GrowthPlanner", "RebuildCommands");
     }
 
     @Test

@@ -144,20 +144,6 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 && creationTimes().stream().flatMap(Optional::stream).anyMatch(created.get()::isAfter);
     }
 
-    /// @deprecated The survey names the source, since another copy may have more than this host.
-    @Deprecated
-    public BotCommand rescueCommand(Address host) {
-        return hasFoundedSecondCluster(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
-    }
-
-    /// @deprecated As [#rescueCommand].
-    @Deprecated
-    public Remedy rescueRemedy(Address host) {
-        return hasFoundedSecondCluster(host)
-                ? Remedy.diagnose(host)
-                : Remedy.ofCommand("A recovery rebuilds the cluster from that data.", rescueCommand(host));
-    }
-
     /// Returns the last sighting of a history that the cluster has left. If the cluster was not checked against the
     /// evidence, as during a recovery, only a lower revision or an earlier id shows that.
     public Optional<Sighting> lost() {

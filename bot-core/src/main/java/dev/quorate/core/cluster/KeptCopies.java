@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 public record KeptCopies(ClusterState seen) {
-    private static final int MAX_SNAPSHOTS = 2;
     private static final String PLAN_MARKER = "quorate-";
     private static final String COPY_SUFFIX = "-copy";
 
@@ -40,26 +38,6 @@ public record KeptCopies(ClusterState seen) {
         return copy.revision() == 0 ? "I cannot read its revision" : "revision " + copy.revision();
     }
 
-    /// The snapshots that go beyond this revision under any cluster id, the furthest first.
-    public List<Snapshot> snapshotsBeyond(long revision) {
-        return snapshotsAheadOf(atRevision(revision));
-    }
-
-    /// The snapshots that have more than this copy, alone or with the change log. The furthest comes first.
-    public List<Snapshot> snapshotsAheadOf(Copy kept) {
-        return restoresAheadOf(kept).stream().map(RestoreReach::snapshot).toList();
-    }
-
-    /// The restores that give more than this copy has, the furthest first.
-    public List<RestoreReach> restoresAheadOf(Copy kept) {
-        var catalog = seen.catalog();
-        return restores().stream()
-                .filter(reach -> reach.toCopy(seen.lineage()).isAheadOf(kept)
-                        && !catalog.isOfEmptiedCluster(reach.snapshot(), kept))
-                .limit(MAX_SNAPSHOTS)
-                .toList();
-    }
-
     /// Lists what can be restored, the furthest first. A replayed snapshot is soon deleted. A span's older snapshots
     /// lead no further than its newest, unless keys were lost between them.
     public List<RestoreReach> restores() {
@@ -84,15 +62,6 @@ public record KeptCopies(ClusterState seen) {
         return seen.catalog().findOfLostHistory();
     }
 
-    /// Whether the snapshot holds the data that a restore has replaced.
-    public boolean wasReplaced(Snapshot one) {
-        return seen.catalog().wasReplacedByRestore(one);
-    }
-
-    private Copy atRevision(long revision) {
-        return Copy.atRevision(Optional.empty(), revision, seen.lineage());
-    }
-
     /// Lists each set-aside directory with its host.
     public List<String> setAside() {
         return seen.hosts().stream()
@@ -107,42 +76,6 @@ public record KeptCopies(ClusterState seen) {
                         .filter(name ->
                                 name.startsWith("member.") && !name.endsWith(".cksum") && !name.endsWith(".sha256"))
                         .map(name -> data.path() + "/" + name))
-                .toList();
-    }
-
-    /// @deprecated Cards ask the survey.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<String> warnings(long revision) {
-        return warnings(atRevision(revision));
-    }
-
-    /// @deprecated Cards ask the survey.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<String> warnings(Copy kept) {
-        return warnings(kept, _ -> true);
-    }
-
-    /// Returns a warning for each kind of copy that has more than `kept`. Of the snapshots, only the `alternatives`
-    /// count.
-    ///
-    /// @deprecated Cards ask the survey.
-    @Deprecated
-    public List<String> warnings(Copy kept, Predicate<Snapshot> alternatives) {
-        var lineage = seen.lineage();
-        var restores = restoresAheadOf(kept).stream()
-                .filter(reach -> alternatives.test(reach.snapshot()))
-                .map(reach -> reach.command() + " restores revision " + reach.revision());
-        var backups = seen.aside().stream()
-                .filter(copy -> Copy.of(copy, lineage).isAheadOf(kept))
-                .map(copy -> copy.path() + " on " + copy.host() + " has revision " + copy.revision());
-        var sighting = seen.before().stream()
-                .filter(then -> Copy.of(then, lineage).isAheadOf(kept))
-                .map(then -> "I saw revision " + then.revision());
-        return Stream.of(restores, backups, sighting)
-                .flatMap(clauses -> clauses)
-                .map(clause -> "WARNING: This plan keeps only the writes of its source, but " + clause + ".")
                 .toList();
     }
 

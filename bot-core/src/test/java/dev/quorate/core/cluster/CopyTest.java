@@ -129,20 +129,17 @@ class CopyTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void what_a_restore_has_set_aside_or_left_behind_is_not_offered_again() {
         var given = new AsideCopy(Scene.address(1), "/var/lib/etcd/member.quorate-20261122T021140Z", 900);
         var unknown = new AsideCopy(Scene.address(2), "/var/lib/etcd/member.old", 800);
         var before = new Snapshot(Scene.AT, "/s/before.db", 1, "", 700).with(Provenance.OF_A_PLAN.from(Scene.CLUSTER));
-        var seen = Scene.of(3).snapshot(before).state().with(RESTORED_ONCE).beside(List.of(given, unknown));
+        var copies =
+                List.of(Copy.of(given, RESTORED_ONCE), Copy.of(before, RESTORED_ONCE), Copy.of(unknown, RESTORED_ONCE));
 
-        assertThat(new KeptCopies(seen).warnings(under(RESTORED, 40)))
-                .singleElement()
-                .asString()
-                .contains("member.old on 10.0.1.2 has revision 800");
-        assertThat(new KeptCopies(seen).warnings(under(Scene.CLUSTER, 40)))
-                .anyMatch(warning -> warning.contains("before.db"))
-                .anyMatch(warning -> warning.contains("has revision 900"));
+        assertThat(copies)
+                .filteredOn(copy -> copy.isAheadOf(under(RESTORED, 40)))
+                .containsExactly(copies.getLast());
+        assertThat(copies).allMatch(copy -> copy.isAheadOf(under(Scene.CLUSTER, 40)));
     }
 
     @Test
