@@ -66,9 +66,9 @@ final class DataLossFinder {
     /// A snapshot with far fewer keys than the held one after it shows that those keys were only a backlog. It stays
     /// for as long as their loss would be reported.
     private void recordBacklog(Snapshot before, Snapshot held, Snapshot newest) {
-        var lost = held.provenance().keysLost();
-        if (lost.isPresent()
-                && lost.get().at().plus(KeyLoss.MAX_AGE).isAfter(newest.at())
+        var lostAt = held.provenance().keysLost().map(Provenance.KeysLost::at).orElse(held.at());
+        if (held.provenance().held().isPresent()
+                && lostAt.plus(KeyLoss.MAX_AGE).isAfter(newest.at())
                 && KeyCountTrend.isBacklog(held, before)) {
             beforeBacklogs.add(before);
         }

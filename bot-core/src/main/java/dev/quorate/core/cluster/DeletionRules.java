@@ -74,7 +74,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                         .map(Count::left)
                         .filter(earlier -> earlier.revision() <= had.revision())
                         .max(Comparator.comparingLong(KeyCount::revision))
-                        .map(earlier -> earlier.isHalvedAt(now))
+                        .map(earlier -> earlier.isHalvedAt(after))
                         .orElse(true);
                 var isAbrupt = had.permanent().isPresent() && isAbrupt(had, after, hadLasted, observed);
                 findSuspectPart(new KeyFall(count.all(), after)).ifPresent(fall -> losses.add(toLoss(fall, isAbrupt)));
@@ -96,7 +96,9 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
             return true;
         }
         var wentOneByOne = isLoggedOneByOne(fall, log, seen.lineage())
-                || observed.stream().anyMatch(one -> !one.isInBulk() && !before.isHalvedAt(one.before()));
+                || observed.stream()
+                        .anyMatch(one -> !one.isInBulk()
+                                && (history.compacted() <= before.revision() || !before.isHalvedAt(one.before())));
         return hadLasted && !wentOneByOne && before.isLostAt(after);
     }
 

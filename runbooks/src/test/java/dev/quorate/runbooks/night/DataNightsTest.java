@@ -207,6 +207,15 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
+    /// The first has a recovery from a backup after the queue, and the second two deletions of all keys.
+    @ParameterizedTest
+    @ValueSource(longs = {1311000055, 1311000084})
+    void a_later_accident_does_not_turn_a_drained_queue_into_a_loss(long seed) {
+        var verdict = DataOperator.play(DataNight.draw(seed));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
     @Test
     void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
         var verdict = DataOperator.play(DataNight.draw(1615000019));
