@@ -64,42 +64,51 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
         var losses = new ArrayList<KeyLoss>();
         var next = now;
         for (var at = 0; at < counts.size(); at++) {
-            var count = counts.get(at);
-            var had = count.left();
+            var had = counts.get(at).left();
             var neverReturned = counts.subList(0, at).stream().allMatch(one -> had.isHalvedAt(one.left()));
             if (had.isMostlyGoneAt(now) && (neverReturned || losses.isEmpty())) {
-                var after = had.isMostlyGoneAt(next) ? next : now;
-                // A count at a lower revision than an older one is from a time when the cluster had lost its data.
-                var hadLasted = counts.subList(at + 1, counts.size()).stream()
-                        .map(Count::left)
-                        .filter(earlier -> earlier.revision() <= had.revision())
-                        .max(Comparator.comparingLong(KeyCount::revision))
-                        .map(earlier -> earlier.isHalvedAt(after))
-                        .orElse(true);
-                var isAbrupt = had.permanent().isPresent() && isAbrupt(had, after, hadLasted, observed);
-                findSuspectPart(new KeyFall(count.all(), after)).ifPresent(fall -> losses.add(toLoss(fall, isAbrupt)));
+                var after = had.isMostlyGoneAt(next) && next.revision() > had.revision() ? next : now;
+                losses.addAll(judge(counts.get(at), after, counts.subList(at + 1, counts.size()), observed));
             }
             next = had;
         }
         return losses;
     }
 
-    /// The last four rows of the table. Two counts alone cannot tell a deletion in bulk among many other writes.
-    private boolean isAbrupt(KeyCount before, KeyCount after, boolean hadLasted, List<KeyFall> observed) {
-        var log = seen.schedule().changeLog();
-        var fall = new KeyFall(before, after);
-        var own = log.deletions().stream().filter(one -> isOwn(one.cluster(), one.at(), one.last()));
-        var bulks = listLogged(fall, own, seen.lineage()).stream()
-                .filter(Deletion::isInBulk)
+    /// The last four rows of the table. Keys that had only just come may be a queue, so unless they went in bulk, only
+    /// as many as the count before had can be worth a warning.
+    private List<KeyLoss> judge(Count count, KeyCount after, List<Count> older, List<KeyFall> observed) {
+        var had = count.left();
+        var whole = new KeyFall(count.all(), after);
+        var lasting = older.stream()
+                .map(Count::left)
+                .filter(earlier -> earlier.revision() <= had.revision())
+                .max(Comparator.comparingLong(KeyCount::revision))
+                .filter(earlier -> had.isHalvedAt(earlier) && !isLoggedInBulk(had, after))
+                .map(earlier -> new KeyCount(had.revision(), earlier.keys(), earlier.unleased(), earlier.permanent()));
+        var before = lasting.orElse(had);
+        var isAbrupt = before.permanent().isPresent()
+                && before.isMostlyGoneAt(history.now())
+                && (isLoggedInBulk(before, after)
+                        || (before.isLostAt(after) && !wentOneByOne(before, after, observed)));
+        var fall = isAbrupt && lasting.isPresent() ? new KeyFall(before, after) : whole;
+        return findSuspectPart(fall).map(part -> toLoss(part, isAbrupt)).stream()
                 .toList();
-        if (bulks.stream().anyMatch(one -> 2 * one.keys() > before.keys())) {
-            return true;
-        }
-        var wentOneByOne = isLoggedOneByOne(fall, log, seen.lineage())
+    }
+
+    /// Two counts alone cannot tell a deletion in bulk among many other writes.
+    private boolean isLoggedInBulk(KeyCount before, KeyCount after) {
+        var own = seen.schedule().changeLog().deletions().stream()
+                .filter(one -> isOwn(one.cluster(), one.at(), one.last()));
+        return listLogged(new KeyFall(before, after), own, seen.lineage()).stream()
+                .anyMatch(one -> one.isInBulk() && 2 * one.keys() > before.keys());
+    }
+
+    private boolean wentOneByOne(KeyCount before, KeyCount after, List<KeyFall> observed) {
+        var isInHistory = history.compacted() <= before.revision();
+        return isLoggedOneByOne(new KeyFall(before, after), seen.schedule().changeLog(), seen.lineage())
                 || observed.stream()
-                        .anyMatch(one -> !one.isInBulk()
-                                && (history.compacted() <= before.revision() || !before.isHalvedAt(one.before())));
-        return hadLasted && !wentOneByOne && before.isLostAt(after);
+                        .anyMatch(one -> !one.isInBulk() && (isInHistory || !before.isHalvedAt(one.before())));
     }
 
     /// Whether the change log has all revisions of the fall, and no deletion in bulk among them.
@@ -134,7 +143,8 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                         new Count(note.at(), all, intended.subtractFrom(all, Optional.of(note.cluster()))));
             }
         }
-        counts.removeIf(one -> one.all().revision() > history.now().revision());
+        counts.removeIf(one -> one.all().revision() > history.now().revision()
+                || seen.lineage().trail().isInGap(one.at()));
         return counts;
     }
 

@@ -77,9 +77,9 @@ public record DataLossText(Plan plan) {
 
     private Optional<String> describe(String verb) {
         var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
-        if (plan.acceptedLoss().isPresent()) {
-            return Optional.of("The writes that the cluster has lost " + verb + " given up."
-                    + revisions.collect(Collectors.joining()));
+        if (plan.givesUpData()) {
+            var what = plan.acceptedLoss().isPresent() ? "The writes that the cluster has lost " : "The deleted keys ";
+            return Optional.of(what + verb + " given up." + revisions.collect(Collectors.joining()));
         }
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
             var writes = plan.typedRemarks()

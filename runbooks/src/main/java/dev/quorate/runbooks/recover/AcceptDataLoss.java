@@ -139,6 +139,8 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                     .map(command -> " If that was a mistake, deny this plan and ask " + command + ".");
             remarks.add(Remark.Kind.DATA_RISK, loss.describe() + "." + cure.orElse(""));
         }
+        var revision = losses.getFirst().history().now().revision();
+        remarks.add(Remark.Kind.REVISIONS, "That covers every deletion up to revision " + revision + ".");
         remarks.add(CHANGES_NOTHING);
         remarks.add(SAVE_KEPT_DATA);
         return remarks.build();

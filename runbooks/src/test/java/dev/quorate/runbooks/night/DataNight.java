@@ -92,7 +92,8 @@ record DataNight(
         /// A script imports twice as many keys as there are, and people undo that with the command of `changes`.
         REVERTED_IMPORT,
 
-        /// People delete most keys on purpose, and confirm that with `accept data loss`.
+        /// People delete most keys on purpose, and confirm that with `accept data loss`, and save the snapshot it asks
+        /// for.
         PURGE,
 
         /// People ask for `restart members`.

@@ -207,9 +207,9 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
-    /// The first has a recovery from a backup after the queue, and the second two deletions of all keys.
+    /// After the queue come a recovery from a backup, two deletions of all keys, and a deletion before any snapshot.
     @ParameterizedTest
-    @ValueSource(longs = {1311000055, 1311000084})
+    @ValueSource(longs = {1311000055, 1311000084, 1411000054})
     void a_later_accident_does_not_turn_a_drained_queue_into_a_loss(long seed) {
         var verdict = DataOperator.play(DataNight.draw(seed));
 

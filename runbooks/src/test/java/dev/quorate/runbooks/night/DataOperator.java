@@ -135,6 +135,7 @@ final class DataOperator {
             case REVERTED_IMPORT -> revertImport();
             case PURGE -> {
                 runOrdinary("accept data loss");
+                runOrdinary("save snapshot");
                 var _ = room.takeCalls();
             }
             case RESTART -> runOrdinary("restart members");
