@@ -84,7 +84,8 @@ final class DeletionReportTest extends ServedKeysFixture {
         var before = put("/routes/", 10);
         var imported = put("/wrong/", 60);
         startBot("");
-        assertThat(approve(say("alice", "revert keys /wrong/ from " + before + " to " + imported + " because it was wrong")))
+        assertThat(approve(say(
+                        "alice", "revert keys /wrong/ from " + before + " to " + imported + " because it was wrong")))
                 .contains("I reverted 60 keys");
 
         assertThat(listFiles("keys", ".journal")).isNotEmpty();
