@@ -38,6 +38,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                 .map(Past.Deletion::fall);
         var observed = Stream.concat(
                         Stream.of(history.fall(), history.earlier()).flatMap(Optional::stream), watched)
+                .filter(fall -> !hasReturned(fall))
                 .flatMap(fall -> findSuspectPart(fall).stream())
                 .filter(fall -> fall.before().isHalvedAt(history.now()))
                 .toList();
@@ -118,6 +119,15 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                         .anyMatch(span -> span.last().revision() >= fall.after().revision()
                                 && listLogged(fall, log.deletionsIn(span), lineage).stream()
                                         .noneMatch(Deletion::isInBulk));
+    }
+
+    /// The count stays low after the return if many of the deleted keys had a lease.
+    private boolean hasReturned(KeyFall fall) {
+        return seen.lineage().snapshots().noticed().stream()
+                .filter(note -> note.returned()
+                        .filter(back -> isOwn(note.cluster(), note.at(), back.revision()))
+                        .isPresent())
+                .anyMatch(note -> note.fall().after().revision() == fall.after().revision());
     }
 
     private boolean isOwn(ClusterId cluster, Instant at, long revision) {

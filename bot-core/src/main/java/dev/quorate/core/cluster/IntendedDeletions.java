@@ -15,22 +15,24 @@ record IntendedDeletions(Lineage lineage) {
     KeyCount subtractFrom(KeyCount count, Optional<ClusterId> cluster) {
         var left = count;
         for (var one : lineage.snapshots().deletions()) {
-            var deleted = one.follows(count.revision(), cluster, lineage) ? countTaken(one, left) : 0;
-            left = new KeyCount(
-                    count.revision(),
-                    Math.max(0, left.keys() - deleted),
-                    subtract(left.unleased(), deleted),
-                    subtract(left.permanent(), deleted));
+            if (one.follows(count.revision(), cluster, lineage)) {
+                left = subtract(left, one);
+            }
         }
         return left;
     }
 
-    /// An acceptance does not tell which keys went, so it takes all that exceed those which were left.
-    private static long countTaken(ApprovedDeletion deletion, KeyCount count) {
+    /// An acceptance does not tell which keys went, so it is unknown how many of those that it leaves have a lease.
+    private static KeyCount subtract(KeyCount count, ApprovedDeletion deletion) {
         return switch (deletion) {
-            case PlannedDeletion planned -> planned.created() <= count.revision() ? planned.keys() : 0;
-            case AcceptedDeletion(_, _, var keys, var unleased) ->
-                Math.max(0, Math.max(count.keys() - keys, count.unleased().orElse(0) - unleased));
+            case PlannedDeletion planned when planned.created() > count.revision() -> count;
+            case PlannedDeletion planned ->
+                new KeyCount(
+                        count.revision(),
+                        Math.max(0, count.keys() - planned.keys()),
+                        subtract(count.unleased(), planned.keys()),
+                        subtract(count.permanent(), planned.keys()));
+            case AcceptedDeletion accepted -> new KeyCount(count.revision(), Math.min(count.keys(), accepted.keys()));
         };
     }
 
@@ -95,7 +97,7 @@ record IntendedDeletions(Lineage lineage) {
         return Optional.of(
                 before.revision() < whole.after().revision() && !endsWithPlanned(whole)
                         ? new KeyFall(before, whole.after(), whole.isInBulk())
-                        : new KeyFall(before, history.now()));
+                        : new KeyFall(before, history.now(), false));
     }
 
     private boolean endsWithPlanned(KeyFall fall) {

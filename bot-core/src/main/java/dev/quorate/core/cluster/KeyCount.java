@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 
 /// How many keys a cluster had at a revision.
 ///
-/// - `unleased`: those without a lease. Only a snapshot tells
+/// - `unleased`: those without a lease. A snapshot tells exactly, and the keys of a deletion give an upper bound
 /// - `permanent`: those of them that do not go with a Kubernetes namespace either
 public record KeyCount(long revision, long keys, OptionalLong unleased, OptionalLong permanent) {
     /// Fewer keys than this come and go in a normal day.
@@ -25,7 +25,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
 
     /// Whether most keys are gone, and most of the permanent ones, however slowly.
     boolean isMostlyGoneAt(KeyCount later) {
-        return (isHalvedAt(later) || withoutLeased().isHalvedAt(later.withoutLeased()))
+        return (isHalvedAt(later) || (unleased.isPresent() && withoutLeased().isHalvedAt(later.withoutLeased())))
                 && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
     }
 

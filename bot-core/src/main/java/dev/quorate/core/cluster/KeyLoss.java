@@ -176,8 +176,24 @@ public record KeyLoss(
                 .filter(one -> one.provenance().hash().stream().allMatch(hash -> hash.compactRevision() <= revision));
     }
 
-    /// Returns the command that brings the keys back. The change log knows best where the deletion began.
+    /// Returns the command that brings the keys back, unless it has done so already.
     public Optional<BotCommand> restoreKeys() {
+        return wasRestoredInPart() ? Optional.empty() : findRestoreOfKeys();
+    }
+
+    /// Whether the best source was restored since the report, and the keys are still not all back.
+    public boolean wasRestoredInPart() {
+        return findRestoreOfKeys()
+                .map(command -> seen.lineage().snapshots().keySources().get(command.clause()))
+                .filter(done -> listNoticed(health.id(), seen).stream()
+                        .anyMatch(note ->
+                                note.fall().after().revision() == fall.after().revision()
+                                        && !note.at().isAfter(done)))
+                .isPresent();
+    }
+
+    /// The change log knows best where the deletion began.
+    private Optional<BotCommand> findRestoreOfKeys() {
         var reach = RestoreReach.before(this);
         return (isInHistory() || findSnapshotWithHistory().isPresent())
                         && reach.filter(RestoreReach::endsAtDeletion).isEmpty()
@@ -188,7 +204,7 @@ public record KeyLoss(
     /// Returns `120 of 127 keys were deleted after revision 49`. Other keys may have taken their place since.
     public String describe() {
         var had = before().keys();
-        var left = (before().isHalvedAt(history.now()) ? history.now() : fall.after()).keys();
+        var left = Math.min(fall.after().keys(), history.now().keys());
         return (left == 0 ? "All " + had : had - left + " of " + had) + " keys were deleted after revision "
                 + before().revision();
     }

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -99,15 +100,12 @@ final class MassDeletionSearch {
             return Optional.empty();
         }
         var step = bisect(high, low);
-        var confirmed = confirmMassDeletion(step);
-        return confirmed.isPresent()
-                ? Optional.of(new KeyFall(
-                                findDeletionStart(step),
-                                step.after(),
-                                true,
-                                confirmed.get().sample()))
-                        .filter(fall -> fall.before().isHalvedAt(now))
-                : findBulkDeletion(step.after(), low).or(() -> findBulkDeletion(high, step.before()));
+        var confirmed = confirmMassDeletion(step).orElse(null);
+        if (confirmed == null) {
+            return findBulkDeletion(step.after(), low).or(() -> findBulkDeletion(high, step.before()));
+        }
+        return Optional.of(new KeyFall(findDeletionStart(confirmed), step.after(), true, confirmed.sample()))
+                .filter(fall -> fall.before().isHalvedAt(now));
     }
 
     private KeyCount findDeletionStart(KeyFall step) {
@@ -153,8 +151,16 @@ final class MassDeletionSearch {
         var isMassDeletion = gone.leases().isEmpty()
                 ? gone.next().isEmpty() || step.before().isHalvedAt(step.after())
                 : isBeyondOrdinaryUse.test(gone);
+        var unleased = listUnleased(gone);
+        var leased = lost
+                * (gone.leases().size() - unleased.size())
+                / Math.max(1, gone.leases().size());
+        var had = step.before();
+        var before = leased == 0
+                ? had
+                : new KeyCount(had.revision(), had.keys(), OptionalLong.of(had.keys() - leased), OptionalLong.empty());
         return isMassDeletion
-                ? Optional.of(new KeyFall(step.before(), step.after(), true, pickSample(listUnleased(gone))))
+                ? Optional.of(new KeyFall(before, step.after(), true, pickSample(unleased)))
                 : Optional.empty();
     }
 

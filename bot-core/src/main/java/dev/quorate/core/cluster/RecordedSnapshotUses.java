@@ -14,21 +14,26 @@ import java.util.Optional;
 ///   that left no loss open. It is also set when the lost data comes back without a plan
 /// - `deletions`: those that people have approved, the oldest first
 /// - `noticed`: the mass deletions that the bot has reported, the oldest first
+/// - `restoredRevision`: the revision at which the last restore has left the cluster
+/// - `keySources`: when `restore keys *` was last done from each snapshot or moment
 public record RecordedSnapshotUses(
         Map<String, Provenance.Purpose> saved,
         Optional<String> restored,
         List<GivenUpHistory> givenUp,
         Optional<Instant> settled,
         List<ApprovedDeletion> deletions,
-        List<NoticedDeletion> noticed) {
-    public static final RecordedSnapshotUses NONE =
-            new RecordedSnapshotUses(Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of());
+        List<NoticedDeletion> noticed,
+        long restoredRevision,
+        Map<String, Instant> keySources) {
+    public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(
+            Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0, Map.of());
 
     public RecordedSnapshotUses {
         saved = Map.copyOf(saved);
         givenUp = List.copyOf(givenUp);
         deletions = List.copyOf(deletions);
         noticed = List.copyOf(noticed);
+        keySources = Map.copyOf(keySources);
     }
 
     /// What the cluster had before this time is gone for good, except the writes up to `lastShared`.
@@ -67,14 +72,11 @@ public record RecordedSnapshotUses(
         }
     }
 
-    /// All that was deleted up to a revision, which `accept data loss` has given up.
-    ///
-    /// - `unleased`: at most so many of the `keys` that were left had no lease
-    public record AcceptedDeletion(ClusterId cluster, long revision, long keys, long unleased)
-            implements ApprovedDeletion {
+    /// All that was deleted up to a revision, which `accept data loss` has given up. So many `keys` were left.
+    public record AcceptedDeletion(ClusterId cluster, long revision, long keys) implements ApprovedDeletion {
         @Override
         public AcceptedDeletion carriedTo(ClusterId id) {
-            return new AcceptedDeletion(id, revision, keys, unleased);
+            return new AcceptedDeletion(id, revision, keys);
         }
     }
 
@@ -82,7 +84,8 @@ public record RecordedSnapshotUses(
     public record NoticedDeletion(Instant at, ClusterId cluster, KeyFall fall, Optional<KeyCount> returned) {}
 
     public RecordedSnapshotUses withNoticed(List<NoticedDeletion> known) {
-        return new RecordedSnapshotUses(saved, restored, givenUp, settled, deletions, known);
+        return new RecordedSnapshotUses(
+                saved, restored, givenUp, settled, deletions, known, restoredRevision, keySources);
     }
 
     public List<PlannedDeletion> plannedDeletions() {

@@ -257,8 +257,8 @@ public sealed interface DataCheck extends Check {
     }
 
     /// The cluster serves, and has not gone back. A finished run with this check gives up all keys that were deleted up
-    /// to that revision. So many `keys` were left, and at most `unleased` of them had no lease.
-    record DeletionAccepted(long revision, long keys, long unleased) implements DataCheck {
+    /// to that revision. So many `keys` were left.
+    record DeletionAccepted(long revision, long keys) implements DataCheck {
         @Override
         public String words() {
             return "the cluster still serves its present data";

@@ -135,8 +135,8 @@ record SnapshotsQuestion() implements Question {
                     rows, "The cluster may lack data that it had. To see what brings it back:", "diagnose");
         }
         var withKeys = KeyLoss.in(seen)
-                .flatMap(KeyLoss::restoreKeys)
-                .or(() -> missing.findBeforeDeletion().map(RestoreReach::restoreKeys));
+                .map(KeyLoss::restoreKeys)
+                .orElseGet(() -> missing.findBeforeDeletion().map(RestoreReach::restoreKeys));
         if (withKeys.isPresent()) {
             return Reports.endWithCommand(
                     rows,

@@ -34,8 +34,8 @@ record DeletionTracker(Outbox store) {
     private static final int MAX_NOTES = 8;
     private static final Duration READ_DEADLINE = Duration.ofSeconds(1);
     private static final String COUNT = " (\\d{1,18}) (\\d{1,18})";
-    private static final Pattern LINE = Pattern.compile(
-            "(?m)^(\\d{1,15}) (\\p{XDigit}{1,16})" + COUNT + COUNT + " keys=([\\p{XDigit},]*)(?: back" + COUNT + ")?$");
+    private static final Pattern LINE = Pattern.compile("(?m)^(\\d{1,15}) (\\p{XDigit}{1,16})" + COUNT + COUNT
+            + " unleased=(\\d{1,18}) keys=([\\p{XDigit},]*)(?: back" + COUNT + ")?$");
 
     Lineage addNotes(Lineage lineage, ClusterName cluster) {
         var text = store.metadata(HistoryMarks.OWNER, keyOf(cluster)).orElse("");
@@ -65,10 +65,13 @@ record DeletionTracker(Outbox store) {
             var fall = new KeyFall(
                     loss.before(), loss.fall().after(), true, loss.fall().sample());
             var same = open.stream().filter(note -> note.fall().overlaps(fall)).toList();
+            var isWider = same.stream()
+                    .allMatch(note ->
+                            note.fall().after().revision() < fall.after().revision());
             var isBetter = !fall.sample().isEmpty()
                     && same.stream().allMatch(note -> note.fall().sample().isEmpty());
-            if (loss.isNews() && (same.isEmpty() || isBetter)) {
-                notes.removeAll(same);
+            if (loss.isNews() && (isWider || isBetter)) {
+                notes.removeIf(note -> isBetter && same.contains(note));
                 notes.add(new NoticedDeletion(seen.at(), health.id(), fall, Optional.empty()));
             }
         }
@@ -79,26 +82,33 @@ record DeletionTracker(Outbox store) {
         return seen.with(seen.lineage().withNoticed(kept));
     }
 
-    /// The count may be older than the deletion, and a member that does not answer shows no return.
+    /// Keys with a lease are not restored, so they need not return. Where the sample is known, nine tenths of it and of
+    /// the number of keys must be back. The count may be older than the deletion.
     private static boolean isBack(
             KeyFall fall, KeyCount now, ClusterState seen, ClusterHealth.Clear health, EtcdReader etcd) {
-        if (fall.before().isHalvedAt(now)
-                || now.revision() < Math.min(fall.after().revision(), health.revision())) {
+        if (now.revision() < Math.min(fall.after().revision(), health.revision())) {
             return false;
         }
-        return fall.sample().isEmpty()
-                || (seen.findHealthyVoter(health)
-                                        .flatMap(url -> etcd.readKeys(
-                                                url, READ_DEADLINE, keys -> keys.read(fall.sample(), KeySpace.NOW)))
-                                        .orElse(null)
-                                instanceof KeySpace.Lookup.Found(var found)
-                        && 2 * found.size() > fall.sample().size());
+        if (fall.sample().isEmpty()) {
+            return 2 * now.keys() >= countUnleased(fall.before());
+        }
+        if (10 * now.keys() < 9 * (countUnleased(fall.before()) - fall.after().keys())) {
+            return false;
+        }
+        var read = seen.findHealthyVoter(health)
+                .flatMap(url -> etcd.readKeys(url, READ_DEADLINE, keys -> keys.read(fall.sample(), KeySpace.NOW)));
+        return read.orElse(null) instanceof KeySpace.Lookup.Found(var found)
+                && 10 * found.size() >= 9 * fall.sample().size();
     }
 
-    /// The deleted keys had no lease, and nothing is known of any others.
+    private static long countUnleased(KeyCount count) {
+        return count.unleased().orElse(count.keys());
+    }
+
+    /// Only of the keys that have returned is it known that they have no lease.
     private static KeyCount countReturned(KeyCount now, KeyFall fall) {
         var permanent = OptionalLong.of(
-                Math.min(now.keys(), fall.before().keys() - fall.after().keys()));
+                Math.clamp(countUnleased(fall.before()) - fall.after().keys(), 0, now.keys()));
         return new KeyCount(now.revision(), now.keys(), permanent, permanent);
     }
 
@@ -118,7 +128,7 @@ record DeletionTracker(Outbox store) {
     private static String format(NoticedDeletion note) {
         var fall = note.fall();
         return note.at().toEpochMilli() + " " + note.cluster() + format(fall.before()) + format(fall.after())
-                + " keys=" + String.join(",", fall.sample())
+                + " unleased=" + countUnleased(fall.before()) + " keys=" + String.join(",", fall.sample())
                 + note.returned().map(count -> " back" + format(count)).orElse("");
     }
 
@@ -127,15 +137,18 @@ record DeletionTracker(Outbox store) {
     }
 
     private static NoticedDeletion parse(MatchResult line) {
-        var sample = line.group(7).isEmpty()
+        var sample = line.group(8).isEmpty()
                 ? List.<String>of()
-                : List.of(line.group(7).split(",", -1));
-        var fall = new KeyFall(parseCount(line, 3), parseCount(line, 5), true, sample);
+                : List.of(line.group(8).split(",", -1));
+        var had = parseCount(line, 3);
+        var unleased = OptionalLong.of(Long.parseLong(line.group(7)));
+        var before = new KeyCount(had.revision(), had.keys(), unleased, OptionalLong.empty());
+        var fall = new KeyFall(before, parseCount(line, 5), true, sample);
         return new NoticedDeletion(
                 Instant.ofEpochMilli(Long.parseLong(line.group(1))),
                 ClusterId.parse(line.group(2)).orElseThrow(),
                 fall,
-                Optional.ofNullable(line.group(8)).map(_ -> countReturned(parseCount(line, 8), fall)));
+                Optional.ofNullable(line.group(9)).map(_ -> countReturned(parseCount(line, 9), fall)));
     }
 
     private static KeyCount parseCount(MatchResult line, int group) {

@@ -104,7 +104,9 @@ public final class LineageReader {
                         Stream.concat(builder.settled.stream(), returned.stream())
                                 .max(Instant::compareTo),
                         builder.deletions,
-                        List.of()));
+                        List.of(),
+                        builder.restoredRevision,
+                        builder.keySources));
         return lineage.withStops(findStops(runs)).with(stored.trail(findRetirements(runs)));
     }
 
@@ -136,6 +138,8 @@ public final class LineageReader {
 
         private Set<ClusterId> currentFamily = new HashSet<>();
         private long highestRevision;
+        private long restoredRevision;
+        private final Map<String, Instant> keySources = new HashMap<>();
         private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
         private final List<ApprovedDeletion> deletions = new ArrayList<>();
         private Optional<String> restoredSnapshot = Optional.empty();
@@ -161,6 +165,7 @@ public final class LineageReader {
             savedSnapshots.putAll(run.snapshots().saved());
             deletions.addAll(run.snapshots().deletions());
             givenUp.addAll(run.snapshots().givenUp());
+            keySources.putAll(run.snapshots().keySources());
             highestRevision = Math.max(highestRevision, run.revision());
         }
 
@@ -187,6 +192,7 @@ public final class LineageReader {
             }
             if (run.served()) {
                 restoredSnapshot = run.snapshots().restored();
+                restoredRevision = run.revision();
                 carryDeletions(run.id(), run.revision());
                 run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAsideIds.put(suffix, old)));
                 setCurrentId(run.id());

@@ -377,6 +377,8 @@ record PastRun(
                 RecordedDeletions.findGivenUp(run).stream().toList(),
                 Optional.empty(),
                 RecordedDeletions.listApproved(run, entries),
-                List.of());
+                List.of(),
+                0,
+                RecordedDeletions.listKeySources(run));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.recording;
 
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
@@ -16,8 +17,10 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,9 +35,8 @@ public final class RecordedDeletions {
     static List<ApprovedDeletion> listApproved(RunProgress run, List<RunEntry> entries) {
         var plan = run.plan();
         if (run.state() == RunState.DONE
-                && plan.steps().getFirst().after()
-                        instanceof DataCheck.DeletionAccepted(var revision, var keys, var unleased)) {
-            return List.of(new AcceptedDeletion(plan.clusterId(), revision, keys, unleased));
+                && plan.steps().getFirst().after() instanceof DataCheck.DeletionAccepted(var revision, var keys)) {
+            return List.of(new AcceptedDeletion(plan.clusterId(), revision, keys));
         }
         var recorded = listRecorded(entries);
         var unrecorded = run.state().isOver() && !recorded.isEmpty()
@@ -61,6 +63,14 @@ public final class RecordedDeletions {
                 .orElse(0);
         deletions.removeIf(one -> one.revision() <= last);
         return deletions;
+    }
+
+    /// Returns the source from which this run has brought back all keys that it could, with the time.
+    static Map<String, Instant> listKeySources(RunProgress run) {
+        var ask = run.plan().ask();
+        var isOfAllKeys =
+                ask.runbook().equals("restore-keys") && ask.word("PREFIX").equals(KeyPattern.ALL.word());
+        return isOfAllKeys && run.state() == RunState.DONE ? Map.of(ask.word("WHEN"), run.updated()) : Map.of();
     }
 
     private static List<PlannedDeletion> listRecorded(List<RunEntry> entries) {

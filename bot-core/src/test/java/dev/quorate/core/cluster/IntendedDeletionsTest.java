@@ -27,7 +27,8 @@ class IntendedDeletionsTest {
             0,
             Set.of(),
             Map.of(),
-            new RecordedSnapshotUses(Map.of(), Optional.empty(), List.of(), Optional.empty(), REVERT, List.of()));
+            new RecordedSnapshotUses(
+                    Map.of(), Optional.empty(), List.of(), Optional.empty(), REVERT, List.of(), 0, Map.of()));
 
     private final IntendedDeletions intended = new IntendedDeletions(LINEAGE);
 
@@ -81,7 +82,9 @@ class IntendedDeletionsTest {
                                 List.of(),
                                 Optional.empty(),
                                 List.of(),
-                                List.of())));
+                                List.of(),
+                                0,
+                                Map.of())));
 
         assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 900, seen)).isTrue();
         assertThat(KeyLoss.isInHistoryOf(third, Scene.CLUSTER, 901, seen)).isFalse();
@@ -120,7 +123,7 @@ class IntendedDeletionsTest {
 
     @Test
     void an_acceptance_covers_only_what_was_deleted_before_it() {
-        var accepted = accept(new AcceptedDeletion(Scene.CLUSTER, 910, 100, 100));
+        var accepted = accept(new AcceptedDeletion(Scene.CLUSTER, 910, 100));
         var purge = fall(900, 1000, 901, 100);
         var accident = fall(950, 110, 951, 3);
 
@@ -130,21 +133,20 @@ class IntendedDeletionsTest {
                 .contains(accident);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1100, 1000, 110, 110, 10", "1100, 1000, 510, 10, 10", "90, 80, 110, 110, 80"})
-    void keys_with_a_lease_are_not_taken_for_those_that_an_acceptance_has_left(
-            long keys, long unleased, long keysLeft, long unleasedLeft, long expected) {
-        var count = new KeyCount(900, keys, OptionalLong.of(unleased), OptionalLong.of(unleased));
+    @Test
+    void keys_with_a_lease_are_not_taken_for_those_that_an_acceptance_has_left() {
+        var before = new KeyCount(900, 1100, OptionalLong.of(1000), OptionalLong.of(1000));
+        var after = new KeyCount(920, 510, OptionalLong.of(10), OptionalLong.of(10));
+        var accepted = accept(new AcceptedDeletion(Scene.CLUSTER, 910, 510));
 
-        assertThat(accept(new AcceptedDeletion(Scene.CLUSTER, 910, keysLeft, unleasedLeft))
-                        .subtractFrom(count, Optional.of(Scene.CLUSTER))
-                        .permanent())
-                .hasValue(expected);
+        assertThat(before.isMostlyGoneAt(after)).isTrue();
+        assertThat(accepted.subtractFrom(before, Optional.of(Scene.CLUSTER)).isMostlyGoneAt(after))
+                .isFalse();
     }
 
     private static IntendedDeletions accept(AcceptedDeletion deletion) {
         var uses = new RecordedSnapshotUses(
-                Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(deletion), List.of());
+                Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(deletion), List.of(), 0, Map.of());
         return new IntendedDeletions(new Lineage(LINEAGE.had(), LINEAGE.own(), 0, Set.of(), Map.of(), uses));
     }
 

@@ -466,13 +466,13 @@ class CheckTest {
                         "cannot connect"),
                 row(
                         "a deletion is accepted",
-                        new DataCheck.DeletionAccepted(41, 3, 3),
+                        new DataCheck.DeletionAccepted(41, 3),
                         Scene.of(3),
                         "holds",
                         "revision 41"),
                 row(
                         "the cluster went back meanwhile",
-                        new DataCheck.DeletionAccepted(42, 3, 3),
+                        new DataCheck.DeletionAccepted(42, 3),
                         Scene.of(3),
                         "never",
                         "at least 42"),

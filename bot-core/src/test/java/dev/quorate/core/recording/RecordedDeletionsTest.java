@@ -44,14 +44,14 @@ final class RecordedDeletionsTest {
 
     @Test
     void an_acceptance_counts_once_it_is_done() {
-        var plan = plan("accept-data-loss", new DataCheck.DeletionAccepted(41, 5, 3));
+        var plan = plan("accept-data-loss", new DataCheck.DeletionAccepted(41, 5));
         var waiting = run(plan, "");
         var done = run(plan, DONE);
 
         assertThat(RecordedDeletions.listApproved(RunProgress.of(waiting), waiting))
                 .isEmpty();
         assertThat(RecordedDeletions.listApproved(RunProgress.of(done), done))
-                .containsExactly(new AcceptedDeletion(Scene.CLUSTER, 41, 5, 3));
+                .containsExactly(new AcceptedDeletion(Scene.CLUSTER, 41, 5));
     }
 
     private static Plan plan(String runbook, Check after) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,144 @@ final class DeletionReportTest extends ServedKeysFixture {
         restartBot("");
 
         assertThat(diagnose()).contains("is healthy").doesNotContain("were deleted");
+    }
+
+    @Test
+    void a_deletion_between_the_plan_and_the_approval_of_an_acceptance_stays_reported() throws Exception {
+        startEtcd();
+        put("/routes/", 40);
+        put("/archive/", 100);
+        delete("/archive/");
+        startBot("");
+        assertThat(diagnose()).contains("100 of 140 keys were deleted");
+        var card = say("alice", "accept data loss because it was meant");
+        delete("/routes/");
+        assertThat(diagnose()).contains("needs attention");
+        approve(card);
+        assertThat(diagnose()).contains("needs attention", "All 40 keys");
+        approve(say("alice", "save snapshot"));
+        client.compact(put("/other/", 2));
+
+        followAdvice();
+        assertThat(read("/routes/")).hasSize(40);
+        assertThat(read("/archive/")).isEmpty();
+    }
+
+    @Test
+    void such_a_deletion_also_outlasts_a_compaction_without_a_snapshot() throws Exception {
+        startEtcd();
+        put("/routes/", 40);
+        put("/archive/", 100);
+        delete("/archive/");
+        startBot("");
+        diagnose();
+        var card = say("alice", "accept data loss because it was meant");
+        delete("/routes/");
+        assertThat(diagnose()).contains("All 140 keys");
+        client.compact(put("/other/", 2));
+        approve(card);
+
+        assertThat(diagnose()).contains("needs attention");
+    }
+
+    @Test
+    void the_report_stays_while_one_prefix_is_still_missing() throws Exception {
+        startEtcd();
+        put("/app/routes/", 60);
+        var before = put("/app/users/", 45);
+        delete("/app/");
+        startBot("");
+        assertThat(diagnose()).contains("All 105 keys were deleted");
+
+        approve(say("alice", "restore keys /app/routes/ from " + before));
+
+        assertThat(read("/app/routes/")).hasSize(60);
+        assertThat(diagnose()).contains("needs attention");
+    }
+
+    @Test
+    void the_report_ends_when_all_keys_without_a_lease_are_back() throws Exception {
+        startEtcd();
+        put("/app/routes/", 40);
+        var lease = register("/app/workers/", 60);
+        delete("/app/");
+        client.revoke(lease);
+        startBot("");
+        assertThat(diagnose()).contains("needs attention");
+
+        follow(diagnose());
+
+        assertThat(read("/app/routes/")).hasSize(40);
+        assertThat(diagnose()).contains("is healthy");
+    }
+
+    @Test
+    void leases_that_end_after_an_accepted_purge_call_nobody() throws Exception {
+        startEtcd();
+        put("/config/", 3);
+        put("/archive/", 200);
+        startBot(SNAPSHOTS);
+        Await.until("the count of the snapshot", () -> say("alice", "snapshots").contains("203 keys"));
+        var lease = register("/workers/", 60);
+        delete("/archive/");
+        assertThat(approve(say("alice", "accept data loss because it was meant")))
+                .contains("done");
+        assertThat(diagnose()).contains("is healthy");
+
+        client.revoke(lease);
+
+        assertThat(diagnose()).contains("is healthy");
+    }
+
+    @Test
+    void a_second_deletion_before_the_repair_of_the_first_is_undone_too() throws Exception {
+        startEtcd();
+        put("/routes/", 200);
+        delete("/routes/");
+        startBot("");
+        assertThat(diagnose()).contains("All 200 keys");
+        put("/orders/", 60);
+        delete("/orders/");
+
+        followAdvice();
+
+        assertThat(read("/routes/")).hasSize(200);
+        assertThat(read("/orders/")).hasSize(60);
+    }
+
+    @Test
+    void a_snapshot_that_has_only_some_of_the_keys_is_advised_once() throws Exception {
+        startEtcd();
+        put("/routes/", 60);
+        startBot(SNAPSHOTS);
+        Await.until("the count of the snapshot", () -> say("alice", "snapshots").contains("60 keys"));
+        put("/users/", 40);
+        delete("/");
+        assertThat(diagnose()).contains("All 100 keys");
+        client.compact(put("/other/", 1));
+
+        assertThat(follow(diagnose())).contains("I restored 60 keys");
+
+        assertThat(diagnose())
+                .contains("some keys are still missing", "accept data loss")
+                .doesNotContain("restore keys *");
+    }
+
+    private long register(String prefix, int count) {
+        var lease = client.grant(600);
+        client.write(
+                IntStream.range(0, count).boxed().collect(Collectors.toMap(at -> prefix + at, _ -> "up")), lease, "");
+        return lease;
+    }
+
+    private void followAdvice() {
+        for (var round = 0; round < 4; round++) {
+            var answer = diagnose();
+            if (!answer.contains("restore keys * from")) {
+                return;
+            }
+            follow(answer);
+        }
     }
 
     private void restartBot(String settings) {

@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -35,7 +34,6 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -121,15 +119,9 @@ public final class AcceptDataLoss extends BuiltInRunbook {
         return Math.min(open.fork().firstLost() - 1, Math.max(open.fork().lastShared(), present));
     }
 
-    /// Only a snapshot from after the last deletion tells how many of the keys that are left have a lease.
     private static Check acceptDeletions(List<KeyLoss> losses) {
         var now = losses.getFirst().history().now();
-        var unleased = losses.stream()
-                .map(loss -> loss.fall().after())
-                .max(Comparator.comparingLong(KeyCount::revision))
-                .filter(after -> after.unleased().isPresent())
-                .map(after -> after.unleased().getAsLong() + Math.max(0, now.keys() - after.keys()));
-        return new DataCheck.DeletionAccepted(now.revision(), now.keys(), unleased.orElse(now.keys()));
+        return new DataCheck.DeletionAccepted(now.revision(), now.keys());
     }
 
     private static Remarks describeDeletions(List<KeyLoss> losses) {

@@ -81,7 +81,11 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
     private boolean passesOverBetterCopy() {
         var lineage = seen.lineage();
         var isRepeated = lineage.continuity().openBreak().isEmpty()
-                && lineage.snapshots().restored().equals(Optional.of(snapshot.fileName()));
+                && lineage.snapshots().restored().equals(Optional.of(snapshot.fileName()))
+                && lineage.reached() <= lineage.snapshots().restoredRevision()
+                && seen.catalog()
+                        .undamaged()
+                        .allMatch(one -> one.revision() <= lineage.snapshots().restoredRevision());
         return !isRepeated
                 && moment.stream().allMatch(known -> known.revision().isPresent())
                 && Survey.of(seen).hasBetterCopyThan(restoredData());

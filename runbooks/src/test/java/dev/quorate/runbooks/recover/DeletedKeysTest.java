@@ -174,7 +174,9 @@ class DeletedKeysTest {
                         .toList(),
                 accepted,
                 List.of(),
-                List.of());
+                List.of(),
+                0,
+                Map.of());
         var fall = new KeyFall(new KeyCount(400, 300), new KeyCount(401, 12));
         var history = new KeyHistory(new KeyCount(410, 12), 0, Optional.of(fall));
         var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));

@@ -274,7 +274,9 @@ final class SurveyTest {
                 List.of(new RecordedSnapshotUses.GivenUpHistory(Scene.AT.minusSeconds(300), 0)),
                 Optional.of(Scene.AT.minusSeconds(300)),
                 List.of(),
-                List.of());
+                List.of(),
+                0,
+                Map.of());
         return seen.with(Optional.of(new Sighting(Scene.CLUSTER, revision, revision + 9, Scene.AT.minusSeconds(60))))
                 .with(new Lineage(List.of(Scene.CLUSTER), Set.of(Scene.CLUSTER), 5000, Set.of(), Map.of(), uses));
     }

@@ -151,11 +151,17 @@ final class RecordingBot implements AutoCloseable {
         if (!knowsOfBreak()) {
             var left = etcd.data.count();
             var deletions = new ArrayList<>(uses.deletions());
-            deletions.add(new AcceptedDeletion(
-                    etcd.id, left.revision(), left.keys(), left.unleased().orElseThrow()));
+            deletions.add(new AcceptedDeletion(etcd.id, left.revision(), left.keys()));
             record(
                     new RecordedSnapshotUses(
-                            uses.saved(), uses.restored(), uses.givenUp(), uses.settled(), deletions, List.of()),
+                            uses.saved(),
+                            uses.restored(),
+                            uses.givenUp(),
+                            uses.settled(),
+                            deletions,
+                            List.of(),
+                            0,
+                            Map.of()),
                     lineage.continuity());
             save(Provenance.Purpose.REQUESTED);
             return;
@@ -163,7 +169,14 @@ final class RecordingBot implements AutoCloseable {
         var givenUp = List.of(new GivenUpHistory(clock.now(), 0));
         record(
                 new RecordedSnapshotUses(
-                        uses.saved(), uses.restored(), givenUp, Optional.of(clock.now()), List.of(), List.of()),
+                        uses.saved(),
+                        uses.restored(),
+                        givenUp,
+                        Optional.of(clock.now()),
+                        List.of(),
+                        List.of(),
+                        0,
+                        Map.of()),
                 Continuity.unchecked());
     }
 
@@ -187,7 +200,9 @@ final class RecordingBot implements AutoCloseable {
                         uses.givenUp(),
                         settled,
                         uses.deletions(),
-                        List.of()),
+                        List.of(),
+                        0,
+                        Map.of()),
                 closesBreak ? Continuity.unchecked() : lineage.continuity());
     }
 
@@ -199,7 +214,14 @@ final class RecordingBot implements AutoCloseable {
         saved.put(name, purpose);
         record(
                 new RecordedSnapshotUses(
-                        saved, uses.restored(), uses.givenUp(), uses.settled(), uses.deletions(), List.of()),
+                        saved,
+                        uses.restored(),
+                        uses.givenUp(),
+                        uses.settled(),
+                        uses.deletions(),
+                        List.of(),
+                        0,
+                        Map.of()),
                 lineage.continuity());
     }
 

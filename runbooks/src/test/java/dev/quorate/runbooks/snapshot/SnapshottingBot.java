@@ -110,17 +110,26 @@ final class SnapshottingBot {
                         List.of(),
                         lineage.snapshots().settled(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        0,
+                        Map.of()));
         return name;
     }
 
     void acceptsDeletion() {
         var uses = lineage.snapshots();
-        var accepted = new AcceptedDeletion(cluster.id, cluster.revision, cluster.keys, cluster.keys);
+        var accepted = new AcceptedDeletion(cluster.id, cluster.revision, cluster.keys);
         record(
                 lineage.had(),
                 new RecordedSnapshotUses(
-                        uses.saved(), uses.restored(), List.of(), uses.settled(), List.of(accepted), List.of()));
+                        uses.saved(),
+                        uses.restored(),
+                        List.of(),
+                        uses.settled(),
+                        List.of(accepted),
+                        List.of(),
+                        0,
+                        Map.of()));
     }
 
     /// As the plan does: a new id, and a jump of the revision.
@@ -140,7 +149,9 @@ final class SnapshottingBot {
                         List.of(),
                         Optional.of(clock.now()),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        0,
+                        Map.of()));
     }
 
     private void record(List<ClusterId> had, RecordedSnapshotUses uses) {

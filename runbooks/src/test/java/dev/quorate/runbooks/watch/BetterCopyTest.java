@@ -163,6 +163,23 @@ final class BetterCopyTest {
         follow("restore cluster from " + newer);
     }
 
+    @ParameterizedTest(name = "clients have written since: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_repeated_restore_is_lesser_only_if_a_copy_has_later_writes(boolean hasWrites) throws InterruptedException {
+        var older = saveSnapshot();
+        IntStream.of(1, 2, 3).forEach(machines::emptyDisk);
+        bot.seconds(20);
+        bot.runs("restore cluster from " + older);
+        bot.seconds(30);
+        write(hasWrites ? 10 : 0);
+        bot.seconds(10);
+        saveSnapshot();
+        IntStream.of(1, 2, 3).forEach(machines::emptyDisk);
+        bot.seconds(20);
+
+        assertThat(isLesser("restore cluster from " + older)).isEqualTo(hasWrites);
+    }
+
     @Test
     void a_restore_over_stopped_members_with_newer_data_leads_to_that_data() throws InterruptedException {
         var older = saveSnapshot();

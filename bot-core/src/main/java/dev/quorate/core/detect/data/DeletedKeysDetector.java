@@ -47,7 +47,7 @@ public final class DeletedKeysDetector implements Detector {
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(loss.seen().at(), counts))
                 .meaning(describeImpact(loss))
-                .curedBy(loss.isAbrupt() ? adviseRestores(loss) : List.of());
+                .curedBy(loss.isAbrupt() && !loss.wasRestoredInPart() ? adviseRestores(loss) : List.of());
     }
 
     /// Only for an abrupt loss, because the same command would fill a drained queue with its finished jobs.
@@ -65,6 +65,11 @@ public final class DeletedKeysDetector implements Detector {
     }
 
     private static String describeImpact(KeyLoss loss) {
+        if (loss.wasRestoredInPart()) {
+            return "`restore keys` has brought back all that it could, and some keys are still missing. Write those"
+                    + " again, or give them up with "
+                    + BotCommand.ACCEPT_DATA_LOSS + ".";
+        }
         var sentences = new StringJoiner(" ");
         if (loss.isInHistory() && loss.isAbrupt()) {
             sentences.add("The next compaction removes them from there. " + BotCommand.FREE_SPACE
