@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
+import dev.quorate.core.cluster.RecordedSnapshotUses.NoticedDeletion;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -64,6 +65,11 @@ record IntendedDeletions(Lineage lineage) {
             }
         }
         return end;
+    }
+
+    boolean includes(NoticedDeletion note) {
+        return skip(note.fall().before().revision(), note.cluster())
+                >= note.fall().after().revision();
     }
 
     boolean includes(ChangeLogState.Deletion logged) {

@@ -100,8 +100,7 @@ public record KeyLoss(
     public static List<NoticedDeletion> listNoticed(ClusterId cluster, ClusterState seen) {
         var intended = new IntendedDeletions(seen.lineage());
         return seen.lineage().snapshots().noticed().stream()
-                .filter(note -> intended.skip(note.fall().before().revision(), note.cluster())
-                        < note.fall().after().revision())
+                .filter(note -> !intended.includes(note))
                 .filter(note -> note.returned().isEmpty()
                         && isInHistoryOf(
                                 cluster,

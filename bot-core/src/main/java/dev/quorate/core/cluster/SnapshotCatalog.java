@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.RecordedSnapshotUses.NoticedDeletion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -379,7 +380,7 @@ public final class SnapshotCatalog {
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 
-    /// Whether what the cluster lacks of this held snapshot is no loss: people have given it up, or it was a queue.
+    /// Whether what the cluster lacks of this held snapshot is no loss: it is given up or back, or was a queue.
     public boolean isExcused(Snapshot good) {
         var lost = good.provenance().keysLost();
         if (lineage.snapshots().isGivenUp(good.at(), good.revision()) || lost.isEmpty()) {
@@ -392,12 +393,25 @@ public final class SnapshotCatalog {
                         .isPresent()) {
             return true;
         }
+        if (lineage.snapshots().noticed().stream().anyMatch(note -> isLoggedReturn(note, good, lost.get()))) {
+            return true;
+        }
         var had = intended.subtractFrom(good).keyCount();
         return !had.equals(good.keyCount())
                 && newerThan(good).stream()
                         .filter(later -> later.revision() >= lost.get().revision())
                         .flatMap(later -> later.keyCount().stream())
                         .noneMatch(has -> had.orElseThrow().isMostlyGoneAt(has));
+    }
+
+    /// Within one span, the change log itself notes that keys are back. This is for those that came back after a
+    /// restore.
+    private boolean isLoggedReturn(NoticedDeletion note, Snapshot good, Provenance.KeysLost lost) {
+        var back = note.returned().map(count -> new RestorePoint.AtRevision(count.revision()));
+        return good.revision() <= note.fall().before().revision()
+                && note.fall().before().revision() < lost.revision()
+                && back.map(log::findSpansWith).orElse(List.of()).stream()
+                        .anyMatch(span -> span.cluster().equals(note.cluster()) && !span.has(good));
     }
 
     /// Data that people have given up by a restore does not count as lost.
@@ -459,7 +473,7 @@ public final class SnapshotCatalog {
         var older = olderThan(one).findFirst().map(Snapshot::revision).orElse(0L);
         var newer = newerThan(one).reversed().stream().findFirst().map(Snapshot::revision);
         return lineage.snapshots().noticed().stream()
-                .filter(note -> note.returned().isEmpty())
+                .filter(note -> note.returned().isEmpty() && !intended.includes(note))
                 .map(note -> note.fall().before().revision())
                 .anyMatch(last -> older < last && last < newer.orElse(Long.MAX_VALUE));
     }

@@ -47,7 +47,7 @@ public final class AcceptDataLoss extends BuiltInRunbook {
             "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");
 
     public AcceptDataLoss() {
-        super("accept-data-loss", "accept data loss", "go on without the lost writes or the deleted keys");
+        super("accept-data-loss", "accept data loss", "go on without the lost data");
     }
 
     @Override

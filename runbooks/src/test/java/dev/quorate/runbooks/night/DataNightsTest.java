@@ -216,6 +216,15 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
+    /// In the first, only a snapshot's history has the keys. In the second, they are back before the next accident.
+    @ParameterizedTest
+    @ValueSource(longs = {1433000022, 1433000064})
+    void deleted_keys_are_followed_across_a_change_of_the_cluster_id(long seed) {
+        var verdict = DataOperator.play(DataNight.draw(seed));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
     @Test
     void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
         var verdict = DataOperator.play(DataNight.draw(1615000019));

@@ -46,9 +46,10 @@ class NightsTest {
     }
 
     @Test
-    void a_rollout_that_is_paused_already_is_not_paused_again() {
+    void a_rollout_is_paused_once_and_its_pod_is_deleted_by_the_same_advice() {
         assertThat(play(934_100_500).toString())
-                .contains("set the partition back to 0", "a rollout has given to etcd-2. Delete the pod.")
+                .containsSubsequence(
+                        "a rollout has given to etcd-2", "set the partition back to 0", "Delete the pod.", "* by hand")
                 .doesNotContain("set the partition back to 3");
     }
 

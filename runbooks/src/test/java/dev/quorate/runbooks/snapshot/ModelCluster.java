@@ -164,7 +164,9 @@ public final class ModelCluster implements EtcdPort, ForwardingEtcdReader, Simul
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         var outcome = cluster.call(call, via, deadline);
         if (call instanceof EtcdCall.Save(var name) && outcome instanceof CallOutcome.Done) {
-            var data = dataOf(contents.heldAt(via).orElseThrow());
+            var held = contents.heldAt(via).orElseThrow();
+            var data = dataOf(held);
+            folder.noteCompaction(name, held.compactRevision());
             var bytes = cluster.listSnapshots().getFirst().bytes();
             folder.save(name, data, readClusterId(via).orElseThrow(), bytes, clock.now());
         }
@@ -205,7 +207,7 @@ public final class ModelCluster implements EtcdPort, ForwardingEtcdReader, Simul
         return read instanceof DataHash.Hashed
                 ? new DataHash.Hashed(
                         revision,
-                        0,
+                        contents.heldAt(endpoint).orElseThrow().compactRevision(),
                         keysOf(contents.heldAt(endpoint).orElseThrow())
                                 .at(revision)
                                 .hash()

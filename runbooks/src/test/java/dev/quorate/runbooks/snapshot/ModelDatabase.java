@@ -19,7 +19,7 @@ final class ModelDatabase {
 
     private ModelDatabase() {}
 
-    static byte[] of(ModelData data) {
+    static byte[] of(ModelData data, long compactRevision) {
         var changes = data.allChanges().map(ModelDatabase::entry).toList();
         var pages = KEYS + 1 + changes.size() / ENTRIES_PER_PAGE;
         var file = ByteBuffer.allocate(pages * PAGE);
@@ -33,7 +33,7 @@ final class ModelDatabase {
 
         writeLeaf(file, ROOT, List.of(entry("key", KEYS), entry("meta", META)));
         writeLeaf(file, KEYS, changes);
-        writeLeaf(file, META, List.of(entry("finishedCompactRev", data.revision)));
+        writeLeaf(file, META, List.of(entry("finishedCompactRev", compactRevision)));
         return file.array();
     }
 

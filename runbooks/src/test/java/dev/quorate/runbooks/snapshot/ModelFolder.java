@@ -25,6 +25,7 @@ import java.util.Set;
 /// A bot's disk with snapshots of [ModelData]. A checksum stands for the data.
 final class ModelFolder implements SnapshotFolder {
     private final Map<String, ModelData> contents = new HashMap<>();
+    private final Map<String, Long> compactions = new HashMap<>();
     private MemoryFolder notes = new MemoryFolder();
     private Path path;
 
@@ -48,6 +49,15 @@ final class ModelFolder implements SnapshotFolder {
         return Objects.requireNonNull(contents.get(sha256));
     }
 
+    /// The file of this name will have etcd's history from that revision on. Any other has no history.
+    void noteCompaction(String name, long revision) {
+        compactions.put(name, revision);
+    }
+
+    long compactRevisionOf(Snapshot snapshot) {
+        return compactions.getOrDefault(snapshot.fileName(), dataOf(snapshot.sha256()).revision);
+    }
+
     /// Keeps what a member has sent, with the notes that the adapter writes.
     Snapshot save(String name, ModelData data, ClusterId cluster, long bytes, Instant now) {
         var sum = register(name, data);
@@ -62,7 +72,7 @@ final class ModelFolder implements SnapshotFolder {
         try {
             Files.write(
                     Files.createDirectories(path).resolve(snapshot.fileName()),
-                    ModelDatabase.of(dataOf(snapshot.sha256())));
+                    ModelDatabase.of(dataOf(snapshot.sha256()), compactRevisionOf(snapshot)));
             writeMetadata(snapshot);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

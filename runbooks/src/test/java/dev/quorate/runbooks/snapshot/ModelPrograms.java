@@ -46,6 +46,7 @@ record ModelPrograms(ModelFolder folder, boolean hasEtcd) implements RestoreTest
     @Override
     public DataHash.Hashed hash(Snapshot base, ChangeSupply changes, long compactRevision, Cancellation cancel)
             throws IOException {
-        return folder.dataOf(base.sha256()).replay(changes).hash();
+        var made = folder.dataOf(base.sha256()).replay(changes).hash();
+        return new DataHash.Hashed(made.revision(), compactRevision, made.hash());
     }
 }

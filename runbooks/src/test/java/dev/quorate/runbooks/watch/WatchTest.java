@@ -60,6 +60,10 @@ final class WatchTest {
 
         bot.clock.advance(Duration.ofHours(25));
         bot.cluster().write();
+        assertThat(bot.reply("alice", "health").text()).contains("needs attention");
+
+        bot.runs("accept data loss");
+        bot.passes(Duration.ofMinutes(1));
         assertThat(bot.reply("alice", "health").text()).contains("is healthy");
     }
 
