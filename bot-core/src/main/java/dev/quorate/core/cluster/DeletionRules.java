@@ -22,15 +22,18 @@ import java.util.stream.Stream;
 /// | went unseen, and nine tenths are gone                               | a warning |
 /// | went unseen                                                         | a note    |
 ///
+/// A smaller fall is a note if the change log shows one bulk that took a quarter of a snapshot's permanent keys.
+///
 /// A warning is stored once it was reported, and then stays until one of the first three rows fits. Anything else is
 /// forgotten after a week.
 record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
     private static final Duration ONE_SITTING = Duration.ofMinutes(1);
+    private static final long MIN_QUARTER = 20;
 
     /// The keys that the cluster had at one time. `left` is that count without the intended deletions.
     private record Count(Instant at, KeyCount all, KeyCount left) {}
 
-    /// The warnings come first. Of two sources that show the same deletion, the more exact one counts.
+    /// The warnings come first, and a bulk before a queue. Of two sources for one deletion, the more exact one counts.
     List<KeyLoss> listLosses() {
         var watched = seen.exam().past().deletion().stream()
                 .filter(then ->
@@ -49,7 +52,8 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                         Stream.concat(observed.stream(), noticed).map(fall -> toLoss(fall, fall.isInBulk())),
                         listCounted(observed).stream())
                 .filter(loss -> !loss.isForgotten())
-                .sorted(Comparator.comparing(loss -> !loss.isAbrupt()))
+                .sorted(Comparator.comparing((KeyLoss loss) -> !loss.isAbrupt())
+                        .thenComparing(loss -> !loss.isAbrupt() && !loss.fall().isInBulk()))
                 .forEachOrdered(loss -> {
                     if (losses.stream().noneMatch(known -> known.fall().overlaps(loss.fall()))) {
                         losses.add(loss);
@@ -73,7 +77,25 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
             }
             next = had;
         }
+        counts.stream()
+                .flatMap(count -> findSmallerFall(count.left()).stream())
+                .findFirst()
+                .ifPresent(losses::add);
         return losses;
+    }
+
+    private Optional<KeyLoss> findSmallerFall(KeyCount had) {
+        var now = history.now();
+        var quarter = had.permanent().orElse(0) / 4;
+        if (quarter < MIN_QUARTER || now.keys() > 3 * quarter || had.isMostlyGoneAt(now)) {
+            return Optional.empty();
+        }
+        return listOwnBulks(had, now)
+                .filter(one -> one.keys() >= quarter)
+                .findFirst()
+                .map(one -> new KeyFall(
+                        new KeyCount(one.before(), now.keys() + one.keys()), new KeyCount(one.last(), now.keys())))
+                .map(fall -> toLoss(fall, false));
     }
 
     /// The last four rows of the table. Keys that had only just come may be a queue, so unless they went in bulk, only
@@ -99,10 +121,14 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
 
     /// Two counts alone cannot tell a deletion in bulk among many other writes.
     private boolean isLoggedInBulk(KeyCount before, KeyCount after) {
+        return listOwnBulks(before, after).anyMatch(one -> 2 * one.keys() > before.keys());
+    }
+
+    private Stream<Deletion> listOwnBulks(KeyCount before, KeyCount after) {
         var own = seen.schedule().changeLog().deletions().stream()
                 .filter(one -> isOwn(one.cluster(), one.at(), one.last()));
         return listLogged(new KeyFall(before, after), own, seen.lineage()).stream()
-                .anyMatch(one -> one.isInBulk() && 2 * one.keys() > before.keys());
+                .filter(Deletion::isInBulk);
     }
 
     private boolean wentOneByOne(KeyCount before, KeyCount after, List<KeyFall> observed) {

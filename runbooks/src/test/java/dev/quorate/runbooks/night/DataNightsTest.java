@@ -225,6 +225,14 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1788000066, 1799000011})
+    void a_logged_bulk_of_a_third_of_the_keys_is_noticed_also_after_a_queue(long seed) {
+        var verdict = DataOperator.play(DataNight.draw(seed));
+
+        assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
+    }
+
     @Test
     void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
         var verdict = DataOperator.play(DataNight.draw(1615000019));
