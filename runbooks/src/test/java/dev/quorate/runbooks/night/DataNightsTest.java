@@ -233,6 +233,15 @@ class DataNightsTest {
         assertThat(verdict.violations()).withFailMessage(verdict::toString).isEmpty();
     }
 
+    /// The bot has not watched, and cannot see that all data is back, so it still advises a needless restore.
+    @Test
+    void a_snapshot_of_the_emptied_cluster_is_not_advised_after_the_disks_have_returned() {
+        var verdict = DataOperator.play(DataNight.draw(1499000012));
+
+        assertThat(verdict.events()).contains("by hand: DISKS_RETURN");
+        assertThat(verdict.violations()).noneMatch(violation -> violation.startsWith("worse copy"));
+    }
+
     @Test
     void a_revert_that_was_rolled_back_hides_no_deletion_at_the_same_revisions() {
         var verdict = DataOperator.play(DataNight.draw(1615000019));

@@ -490,7 +490,8 @@ public final class Survey {
         var unplaced = ahead.stream()
                 .filter(one -> one.history() == History.BEFORE_LOSS && !open.isRepeated())
                 .filter(one -> takenAt(one).isAfter(open.fork().notBefore())
-                        && takenAt(one).isBefore(open.found().at()));
+                        && takenAt(one).isBefore(open.found().at()))
+                .filter(one -> !followsBreak(one));
         var chosen = restores.stream()
                 .limit(1)
                 .filter(one -> one.history() != History.SHARED && one.history() != History.ABANDONED)
@@ -499,6 +500,15 @@ public final class Survey {
                         ahead.contains(one) || !takenAt(one).isAfter(open.fork().notBefore()))
                 .filter(one -> !lacksKeysThatAreServed(one));
         return Stream.of(unplaced, chosen, ahead.stream()).flatMap(some -> some).findFirst();
+    }
+
+    /// Disks that have come back look new, so a snapshot of the emptied cluster can seem to be from before the loss.
+    private boolean followsBreak(Candidate restore) {
+        var snapshot = restore.reach().orElseThrow().snapshot();
+        return seen.catalog()
+                .findBeforeLoss(snapshot)
+                .filter(good -> good.provenance().history().precedesBreak() && good.revision() > snapshot.revision())
+                .isPresent();
     }
 
     private static Instant takenAt(Candidate restore) {
