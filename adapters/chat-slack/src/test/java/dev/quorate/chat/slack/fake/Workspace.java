@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /// The people, rooms, files and views of one workspace. Callers must hold its lock.
 final class Workspace {
@@ -154,7 +155,8 @@ final class Workspace {
 
     /// Returns a trigger id that is valid for one view until the deadline of the tests.
     String nextTrigger() {
-        var id = nextId("13345224609.") + ".8088930838d88f008e0";
+        // A released store has the ids of an earlier fake, and the bot drops a command whose id it knows.
+        var id = nextId("13345224609.") + "." + UUID.randomUUID().toString().replace("-", "");
         triggers.put(id, System.nanoTime());
         return id;
     }
