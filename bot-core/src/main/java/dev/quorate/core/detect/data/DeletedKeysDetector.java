@@ -66,8 +66,8 @@ public final class DeletedKeysDetector implements Detector {
 
     private static String describeImpact(KeyLoss loss) {
         if (loss.wasRestoredInPart()) {
-            return "`restore keys` has brought back all that it could, and some keys are still missing. Write those"
-                    + " again, or give them up with "
+            return "`restore keys` has brought back all that it could. As far as I can tell, some keys are still"
+                    + " missing. Check them with `changes`. Then write them again, or give them up with "
                     + BotCommand.ACCEPT_DATA_LOSS + ".";
         }
         var sentences = new StringJoiner(" ");
