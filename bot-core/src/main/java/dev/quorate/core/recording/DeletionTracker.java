@@ -90,7 +90,12 @@ record DeletionTracker(Outbox store) {
             return false;
         }
         if (fall.sample().isEmpty()) {
-            return 2 * now.keys() >= countUnleased(fall.before());
+            // If only keys with a lease were deleted, it is their clients that have to return.
+            var unleased = countUnleased(fall.before());
+            return 2 * now.keys()
+                    >= (unleased > fall.after().keys()
+                            ? unleased
+                            : fall.before().keys());
         }
         if (10 * now.keys() < 9 * (countUnleased(fall.before()) - fall.after().keys())) {
             return false;

@@ -219,6 +219,21 @@ final class DeletionReportTest extends ServedKeysFixture {
                 .doesNotContain("restore keys *");
     }
 
+    @Test
+    void deleted_keys_that_all_had_leases_stay_reported_until_their_clients_are_back() throws Exception {
+        startEtcd();
+        register("/workers/a/", 30);
+        register("/workers/b/", 30);
+        delete("/workers/");
+        startBot("");
+        assertThat(diagnose()).contains("needs attention");
+        assertThat(diagnose()).contains("needs attention");
+
+        register("/workers/c/", 60);
+
+        assertThat(diagnose()).contains("is healthy");
+    }
+
     private long register(String prefix, int count) {
         var lease = client.grant(600);
         client.write(
