@@ -14,6 +14,12 @@ public interface Clock {
         return Duration.between(Instant.EPOCH, now());
     }
 
+    /// Returns the time by which ages are judged before something is deleted. It is never later than `now`, and
+    /// does not follow a jump ahead at once, because a deletion cannot be undone when the clock is corrected.
+    default Instant retentionTime() {
+        return now();
+    }
+
     /// Identifies the origin of `elapsed`: two processes with the same origin may compare their values. Empty if
     /// unknown.
     default String bootId() {
