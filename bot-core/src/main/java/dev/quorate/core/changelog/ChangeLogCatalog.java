@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.function.BiPredicate;
 /// What the files of a log and the snapshots can restore together, and which files are needed for that. Pure.
 public final class ChangeLogCatalog {
 
-    /// A busy cluster makes a file every 30 seconds, and a listing must stay quick.
+    /// The log holds values that were deleted since, so it does not keep them for long.
     public static final Duration MAX_AGE = Duration.ofDays(7);
 
     /// Hashing and logging in come between the choice of a snapshot's time and its revision.
@@ -56,6 +57,28 @@ public final class ChangeLogCatalog {
             return files.stream()
                     .filter(file -> file.last() >= first && file.first() <= last)
                     .toList();
+        }
+
+        /// Returns the files from the one that is dated closest before this time to the one closest after it. A file
+        /// with a date from a wrong clock is far from it, wherever it lies in the log.
+        public List<ChangeLogFile> listFilesAround(Instant time) {
+            var changed = files.stream().filter(ChangeLogFile::hasChanges).toList();
+            var first = 0;
+            var closest = toSpan(false).map(span -> span.first().at()).orElse(Instant.MIN);
+            for (var at = 0; at < changed.size(); at++) {
+                for (var date : List.of(changed.get(at).from(), changed.get(at).to())) {
+                    if (!date.isAfter(time) && !date.isBefore(closest)) {
+                        first = at;
+                        closest = date;
+                    }
+                }
+            }
+            var later = changed.subList(first, changed.size());
+            return later.stream()
+                    .filter(file -> file.to().isAfter(time))
+                    .min(Comparator.comparing(ChangeLogFile::to))
+                    .map(last -> later.subList(0, later.indexOf(last) + 1))
+                    .orElse(later);
         }
 
         /// Returns the files that lead up to the loss for which this base is held.
@@ -141,11 +164,10 @@ public final class ChangeLogCatalog {
             ChangeLogState.Position end,
             ChangeLogState.Cause cause) {
         var timeline = files.getFirst().timeline();
+        var begin = findBegin(files, end.at());
         var bases = snapshots.stream()
-                .filter(one -> one.provenance().cluster().equals(Optional.of(timeline.cluster()))
-                        && start.revision() <= one.revision()
-                        && one.revision() <= end.revision()
-                        && !one.at().isBefore(timeline.startedAt())
+                .filter(one -> isWithin(one, timeline, start, end)
+                        && !one.at().isBefore(begin)
                         && !one.at().isAfter(end.at().plus(SNAPSHOT_DELAY)))
                 .toList();
         if (timeline.reason() == LogTimeline.StartReason.BREAK) {
@@ -156,6 +178,27 @@ public final class ChangeLogCatalog {
         if (stretches.stream().noneMatch(earlier -> isCaughtUpBy(stretch, earlier))) {
             stretches.add(stretch);
         }
+    }
+
+    private static boolean isWithin(
+            Snapshot one, LogTimeline timeline, ChangeLogState.Position start, ChangeLogState.Position end) {
+        return one.provenance().cluster().equals(Optional.of(timeline.cluster()))
+                && start.revision() <= one.revision()
+                && one.revision() <= end.revision();
+    }
+
+    /// Returns when the timeline of these files began. The clock may have been wrong then, so the timeline before
+    /// corrects a date that is later than these files, or earlier than its own.
+    private Instant findBegin(List<ChangeLogFile> files, Instant end) {
+        var timeline = files.getFirst().timeline();
+        var isAhead = files.stream().anyMatch(file -> Snapshot.isInFuture(timeline.startedAt(), file.to()));
+        var before = stretches.reversed().stream()
+                .filter(one -> !one.timeline().equals(timeline))
+                .findFirst()
+                .map(one -> isAhead ? one.end().at() : one.start().at())
+                .filter(time -> !time.isAfter(end))
+                .orElse(Instant.MIN);
+        return isAhead ? before : Collections.max(List.of(before, timeline.startedAt()));
     }
 
     /// A bot that leads again continues its own timeline, which then has all that another bot logged meanwhile.
@@ -237,13 +280,17 @@ public final class ChangeLogCatalog {
 
     /// Returns the other files that a restore of lost data needs, as far as they fit into `maxBytes`. The last loss
     /// comes first.
-    public Set<ChangeLogFile> findHeldFiles(long maxBytes, Instant now) {
+    public Set<ChangeLogFile> findHeldFiles(long maxBytes, Clock clock) {
+        return findHeldFiles(maxBytes, findTooOld(clock));
+    }
+
+    private Set<ChangeLogFile> findHeldFiles(long maxBytes, Set<ChangeLogFile> tooOld) {
         var sinceSnapshot = Set.copyOf(listFilesSinceSnapshot());
         var wanted = stretches.reversed().stream()
                 .flatMap(stretch -> stretch.bases().stream()
                         .filter(base -> base.provenance().held().isPresent())
                         .flatMap(base -> stretch.listFilesUpToLoss(base).stream()))
-                .filter(file -> !sinceSnapshot.contains(file) && !isTooOld(file, now))
+                .filter(file -> !sinceSnapshot.contains(file) && !tooOld.contains(file))
                 .distinct()
                 .toList();
         var held = new HashSet<ChangeLogFile>();
@@ -257,24 +304,47 @@ public final class ChangeLogCatalog {
         return held;
     }
 
+    /// Files expire in their order, so one that is dated too early leaves no hole. One that is dated in the future
+    /// goes with the next.
+    private Set<ChangeLogFile> findTooOld(Clock clock) {
+        var now = clock.now();
+        var oldest = clock.retentionTime().minus(MAX_AGE);
+        var tooOld = new HashSet<ChangeLogFile>();
+        var undated = new ArrayList<ChangeLogFile>();
+        var latest = Instant.MIN;
+        for (var file : sizes.keySet()) {
+            undated.add(file);
+            if (!Snapshot.isInFuture(file.to(), now)) {
+                latest = Collections.max(List.of(latest, file.to()));
+                if (!latest.isBefore(oldest)) {
+                    break;
+                }
+                if (!precedesRestore(file.timeline(), latest, oldest)) {
+                    tooOld.addAll(undated);
+                }
+                undated.clear();
+            }
+        }
+        return tooOld;
+    }
+
     /// A restore stops the clock of the earlier files for a week, so that people can still go back further.
-    private boolean isTooOld(ChangeLogFile file, Instant now) {
-        var oldest = now.minus(MAX_AGE);
-        return file.to().isBefore(oldest)
-                && stretches.stream()
-                        .map(Stretch::timeline)
-                        .filter(later -> later.number() > file.timeline().number()
-                                && !later.cluster().equals(file.timeline().cluster())
-                                && later.startedAt().isAfter(oldest))
-                        .allMatch(later -> file.to().isBefore(later.startedAt().minus(MAX_AGE)));
+    private boolean precedesRestore(LogTimeline timeline, Instant date, Instant oldest) {
+        return stretches.stream()
+                .map(Stretch::timeline)
+                .anyMatch(later -> later.number() > timeline.number()
+                        && !later.cluster().equals(timeline.cluster())
+                        && later.startedAt().isAfter(oldest)
+                        && !date.isBefore(later.startedAt().minus(MAX_AGE)));
     }
 
     /// Returns the files since the snapshot before the newest, until it is known whether that one must be held.
-    private List<ChangeLogFile> listFilesAwaitingTest(Instant now) {
+    private List<ChangeLogFile> listFilesAwaitingTest(Clock clock) {
         var isUntested = snapshots.stream()
                 .limit(1)
                 .anyMatch(newest -> newest.proof().isEmpty()
-                        && Duration.between(newest.at(), now).abs().compareTo(MAX_TEST_WAIT) < 0);
+                        && newest.at().isAfter(clock.retentionTime().minus(MAX_TEST_WAIT))
+                        && newest.at().isBefore(clock.now().plus(MAX_TEST_WAIT)));
         if (!isUntested || snapshots.size() < 2) {
             return List.of();
         }
@@ -287,28 +357,48 @@ public final class ChangeLogCatalog {
 
     /// Returns the files that are older than every snapshot, too old, or too many for `maxBytes`. The recorder needs
     /// the last changes to continue, so they stay.
-    public List<ChangeLogFile> findExpired(long maxBytes, Instant now) {
+    public List<ChangeLogFile> findExpired(long maxBytes, Clock clock) {
+        var tooOld = findTooOld(clock);
         var needed = new HashSet<>(listFilesSinceSnapshot());
-        needed.addAll(findHeldFiles(maxBytes, now));
-        needed.addAll(listFilesAwaitingTest(now));
+        needed.addAll(findHeldFiles(maxBytes, tooOld));
+        needed.addAll(listFilesAwaitingTest(clock));
         stretches.reversed().stream()
                 .findFirst()
                 .ifPresent(newest -> needed.addAll(newest.listFiles(newest.end().revision(), Long.MAX_VALUE)));
-        var oldestBases = new HashMap<LogTimeline, Long>();
-        stretches.forEach(stretch ->
-                stretch.bases().forEach(base -> oldestBases.merge(stretch.timeline(), base.revision(), Math::min)));
-        var oldestTime =
-                snapshots.stream().map(Snapshot::at).min(Instant::compareTo).orElse(Instant.MIN);
+        var useless = findUseless(clock.retentionTime());
         var expired = new ArrayList<ChangeLogFile>();
         var bytes = sizeOf(sizes.keySet());
         for (var file : sizes.keySet()) {
-            var base = oldestBases.get(file.timeline());
-            var isUseless = base == null ? file.to().isBefore(oldestTime) : file.last() < base;
-            if (!needed.contains(file) && (isUseless || bytes > maxBytes || isTooOld(file, now))) {
+            if (!needed.contains(file) && (useless.contains(file) || bytes > maxBytes || tooOld.contains(file))) {
                 expired.add(file);
                 bytes -= sizeOf(List.of(file));
             }
         }
         return expired;
+    }
+
+    /// Returns the files that are older than every snapshot. A snapshot with a revision of the log counts whatever
+    /// its date is, because that date or the log's may be wrong.
+    private Set<ChangeLogFile> findUseless(Instant retentionTime) {
+        var oldestBases = new HashMap<LogTimeline, Long>();
+        for (var stretch : stretches) {
+            snapshots.stream()
+                    .filter(one -> isWithin(one, stretch.timeline(), stretch.start(), stretch.end()))
+                    .forEach(base -> oldestBases.merge(stretch.timeline(), base.revision(), Math::min));
+        }
+        var oldestTime = snapshots.stream()
+                .map(one -> Collections.min(List.of(one.at(), retentionTime)))
+                .min(Instant::compareTo)
+                .orElse(Instant.MIN);
+        var useless = new HashSet<ChangeLogFile>();
+        var latest = Instant.MIN;
+        for (var file : sizes.keySet()) {
+            latest = Collections.max(List.of(latest, file.to()));
+            var base = oldestBases.get(file.timeline());
+            if (base == null ? latest.isBefore(oldestTime) : file.last() < base) {
+                useless.add(file);
+            }
+        }
+        return useless;
     }
 }

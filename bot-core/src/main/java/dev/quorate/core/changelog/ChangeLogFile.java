@@ -66,6 +66,14 @@ public record ChangeLogFile(LogTimeline timeline, long first, long last, Instant
         return first <= last;
     }
 
+    /// Returns whether this file has all that the other one has. A marker counts only between two of its changes.
+    public boolean covers(ChangeLogFile other) {
+        return timeline.equals(other.timeline)
+                && (other.hasChanges()
+                        ? first <= other.first && other.last <= last
+                        : first < other.first && other.last < last);
+    }
+
     /// Returns this file with one more revision.
     ChangeLogFile plus(long revision, Instant at) {
         return new ChangeLogFile(timeline, first, revision, hasChanges() ? from : at, at);

@@ -3,6 +3,8 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -11,12 +13,14 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -25,12 +29,17 @@ import java.util.TreeMap;
 /// A folder with files of a change log, which only the bot's user may read. A file grows under the suffix `.open`.
 /// Sealing it, also after a crash, cuts it off after its last whole revision, and gives it its name.
 ///
-/// The recorder and restores share one instance, so that only one of them mends a file.
+/// A merged file has its name, and is on the disk, before its parts are deleted. After a crash in between both are
+/// there, and [ChangeLogListing] leaves the parts out.
+///
+/// The recorder and restores share one instance, so that only one of them mends a file, and its index stays right.
 public final class ChangeLogFolder {
     private static final String OPEN_SUFFIX = ".open";
+    private static final String MERGE_PREFIX = "merge-";
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path path;
+    private volatile Optional<ChangeLogListing> index = Optional.empty();
 
     public ChangeLogFolder(Path path) {
         this.path = path;
@@ -43,19 +52,35 @@ public final class ChangeLogFolder {
     /// Returns the size of each sealed file.
     public synchronized NavigableMap<ChangeLogFile, Long> list() throws IOException {
         var files = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
-        for (var one : listPaths()) {
+        for (var one : listPaths("*")) {
             ChangeLogFile.parse(one.getFileName().toString())
                     .ifPresent(file -> files.put(file, one.toFile().length()));
         }
         return files;
     }
 
-    private List<Path> listPaths() throws IOException {
-        try (var paths = Files.list(path)) {
-            return paths.toList();
+    /// What the folder has, as far as this instance knows. Empty before the first `reindex`. Never waits.
+    public Optional<ChangeLogListing> index() {
+        return index;
+    }
+
+    /// Makes the index anew. Returns the files as they are stored, without summaries.
+    public synchronized ChangeLogListing reindex(long fileBytes) throws IOException {
+        var stored = ChangeLogListing.of(list());
+        index = Optional.of(stored.summarize(fileBytes));
+        return stored;
+    }
+
+    private List<Path> listPaths(String glob) throws IOException {
+        var found = new ArrayList<Path>();
+        try (var paths = Files.newDirectoryStream(path, glob)) {
+            paths.forEach(found::add);
         } catch (NoSuchFileException _) {
-            return List.of();
+            // The first file creates the folder.
+        } catch (DirectoryIteratorException e) {
+            throw new IOException("cannot list " + path, e);
         }
+        return found;
     }
 
     public Path pathOf(ChangeLogFile file) {
@@ -70,14 +95,74 @@ public final class ChangeLogFolder {
         return path.resolve(file.name() + OPEN_SUFFIX);
     }
 
-    public void delete(ChangeLogFile file) throws IOException {
-        Files.deleteIfExists(pathOf(file));
+    public synchronized void delete(List<ChangeLogFile> files) throws IOException {
+        if (!files.isEmpty()) {
+            deletePaths(files.stream().map(this::pathOf).toList());
+            index = index.map(known -> known.without(files));
+        }
     }
 
     public void deleteAll() throws IOException {
-        for (var one : listPaths()) {
+        deletePaths(listPaths("*"));
+    }
+
+    private static void deletePaths(List<Path> paths) throws IOException {
+        for (var one : paths) {
             Files.deleteIfExists(one);
         }
+    }
+
+    /// Replaces the parts by one file, which the index has after the next `reindex`. If a part is damaged, that one
+    /// is mended and nothing is merged.
+    public void merge(ChangeLogMerge merge, Cancellation cancel) throws IOException {
+        var parts = merge.parts().stream().map(this::pathOf).toList();
+        var merged = Files.createTempFile(path, MERGE_PREFIX, ".part");
+        try {
+            copyRecords(parts, merged, cancel);
+            var whole = readWholePart(merged, startOf(merge.result()));
+            if (whole.file().last() != merge.result().last()) {
+                throw new IOException("the file with revision " + (whole.file().last() + 1) + " is damaged");
+            }
+            store(merged, new WholePart(merge.result(), whole.bytes()));
+        } catch (IOException e) {
+            Files.deleteIfExists(merged);
+            for (var part : merge.parts()) {
+                cancel.throwIfCanceled();
+                var _ = verify(part);
+            }
+            throw e;
+        }
+        deletePaths(parts);
+    }
+
+    /// Copies record by record, so that a torn end of one file cannot hide the files after it.
+    private static void copyRecords(List<Path> from, Path to, Cancellation cancel) throws IOException {
+        try (var reader = new ChangeLogReader(from, 0, cancel);
+                var out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(to.toFile())))) {
+            out.writeInt(ChangeRecordCodec.MAGIC);
+            for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+                out.write(ChangeRecordCodec.encode(next.get()));
+            }
+        }
+    }
+
+    /// Deletes what a crash has left of a merge. The parts go only if their merged file is still whole.
+    /// Returns the other files.
+    public ChangeLogListing deleteMergeLeftovers() throws IOException {
+        deletePaths(listPaths(MERGE_PREFIX + "*"));
+        var all = list();
+        var stored = ChangeLogListing.of(all);
+        var covered = all.keySet().stream()
+                .filter(file -> !stored.sizes().containsKey(file))
+                .toList();
+        for (var file : stored.sizes().keySet()) {
+            var parts = covered.stream().filter(file::covers).toList();
+            if (!parts.isEmpty() && verify(file)) {
+                syncFolder();
+                delete(parts);
+            }
+        }
+        return stored;
     }
 
     /// Creates an empty file that continues the log at this marker. Unlike a channel, an interrupt does not close it.
@@ -122,11 +207,9 @@ public final class ChangeLogFolder {
 
     /// Seals what a crash has left.
     synchronized void sealLeftovers() throws IOException {
-        for (var one : listPaths()) {
+        for (var one : listPaths("*" + OPEN_SUFFIX)) {
             var name = one.getFileName().toString();
-            var marker = name.endsWith(OPEN_SUFFIX)
-                    ? ChangeLogFile.parse(name.substring(0, name.length() - OPEN_SUFFIX.length()))
-                    : Optional.<ChangeLogFile>empty();
+            var marker = ChangeLogFile.parse(name.substring(0, name.length() - OPEN_SUFFIX.length()));
             if (marker.isPresent()) {
                 seal(marker.get());
             }
@@ -142,7 +225,7 @@ public final class ChangeLogFolder {
     public boolean verify(ChangeLogFile file) throws IOException {
         WholePart part;
         try {
-            part = readWholePart(pathOf(file), ChangeLogFile.marker(file.timeline(), file.first() - 1, file.from()));
+            part = readWholePart(pathOf(file), startOf(file));
         } catch (FileNotFoundException e) {
             if (has(file)) {
                 throw e;
@@ -156,10 +239,15 @@ public final class ChangeLogFolder {
         return false;
     }
 
+    private static ChangeLogFile startOf(ChangeLogFile file) {
+        return ChangeLogFile.marker(file.timeline(), file.first() - 1, file.from());
+    }
+
     /// The marker comes first, so that a crash between the two cannot hide the loss.
     private synchronized void mend(ChangeLogFile file, WholePart part) throws IOException {
         if (has(file)) {
             writeMarker(ChangeLogFile.marker(file.timeline(), file.last(), file.to()));
+            index = index.map(known -> known.without(List.of(file)));
             keepWholePart(pathOf(file), part);
         }
     }
@@ -188,6 +276,21 @@ public final class ChangeLogFolder {
     }
 
     private void keepWholePart(Path from, WholePart part) throws IOException {
+        try {
+            store(from, part);
+        } finally {
+            addToIndex(part);
+        }
+    }
+
+    /// A file has its name also if the sync of the folder has failed.
+    private synchronized void addToIndex(WholePart part) {
+        if (has(part.file())) {
+            index = index.map(known -> known.with(part.file(), part.bytes()));
+        }
+    }
+
+    private void store(Path from, WholePart part) throws IOException {
         try (var file = new RandomAccessFile(from.toFile(), "rw")) {
             file.setLength(part.bytes());
             file.getFD().sync();
@@ -198,7 +301,8 @@ public final class ChangeLogFolder {
 
     /// A file of another format has no records.
     static InputStream openRecords(Path file) throws IOException {
-        var in = new BufferedInputStream(new FileInputStream(file.toFile()), BUFFER_BYTES);
+        var in = new BufferedInputStream(
+                new FileInputStream(file.toFile()), Math.clamp(file.toFile().length(), 1, BUFFER_BYTES));
         var magic = ByteBuffer.wrap(in.readNBytes(Integer.BYTES));
         if (magic.limit() == Integer.BYTES && magic.getInt() == ChangeRecordCodec.MAGIC) {
             return in;

@@ -3,6 +3,7 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.port.Cancellation;
@@ -172,11 +173,12 @@ public final class ChangeRecorder {
     }
 
     /// The cluster was still at this revision when the log was last complete, which may be long after the change.
+    /// If it is long before, the clock has been set back since, and the newer reading counts.
     private ChangeLogFile describeEnd(LogTimeline timeline, long last, Instant lastChangeAt) {
         var at = completeness
                 .filter(known -> known.revision() == last)
                 .map(Completeness::at)
-                .filter(lastChangeAt::isBefore);
+                .filter(time -> lastChangeAt.isBefore(time) || Snapshot.isInFuture(lastChangeAt, time));
         return ChangeLogFile.marker(timeline, last, at.orElse(lastChangeAt));
     }
 
@@ -295,7 +297,8 @@ public final class ChangeRecorder {
 
     private Optional<Tail> readTail() throws IOException {
         folder.sealLeftovers();
-        var files = folder.list().descendingKeySet();
+        var known = folder.index().orElse(null);
+        var files = (known == null ? folder.list() : known.sizes()).descendingKeySet();
         if (files.isEmpty()) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeLogListing;
 import dev.quorate.core.changelog.ChangeRecorder;
 import dev.quorate.core.changelog.LogTimeline;
 import dev.quorate.core.cluster.Amounts;
@@ -15,26 +16,25 @@ import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Gathers what the catalog of one cluster's change log is made from. Recording, copying and restores share it, each
 /// on its own thread, and no lock is held while the off-site storage is called.
 final class ChangeLogIndex {
     private static final long MAX_FILE_BYTES = 16L << 20;
-    private static final int FILES_PER_SECOND = 5000;
 
-    /// The folders are listed again after this time, even if the bot has changed nothing in them.
+    /// The snapshots are listed again after this time, even if the bot has changed none of them.
     private static final Duration LISTING_LIFETIME = Duration.ofSeconds(15);
 
     private final SnapshotIndex snapshots;
@@ -43,10 +43,12 @@ final class ChangeLogIndex {
     private final ChangeLogNotes notes;
     private final ChangeRecorder recorder;
     private final Map<ChangeLogState.Fault, String> faults = new ConcurrentHashMap<>();
-    private final NavigableMap<ChangeLogFile, Long> offSite = new ConcurrentSkipListMap<>(ChangeLogFile.OLDEST_FIRST);
+    private final AtomicReference<ChangeLogListing> offSite = new AtomicReference<>(ChangeLogListing.EMPTY);
+    private final Turns turns;
+    private final Cancellation isLeading;
 
-    /// Nothing is deleted while somebody reads.
-    private final ReadWriteLock filesLock = new ReentrantReadWriteLock();
+    /// Nothing is deleted or merged while somebody reads.
+    private final ReentrantReadWriteLock filesLock = new ReentrantReadWriteLock();
 
     private Optional<Listing> listing = Optional.empty();
 
@@ -57,11 +59,19 @@ final class ChangeLogIndex {
     private volatile Optional<ChangeLogState.Interruption> inheritedBreak = Optional.empty();
 
     /// It holds for as long as `version` stays the same.
-    private record Listing(
-            List<?> version, Duration at, NavigableMap<ChangeLogFile, Long> files, SnapshotCatalog catalog) {}
+    private record Listing(List<?> version, Duration at, SnapshotCatalog catalog) {}
 
-    ChangeLogIndex(SnapshotIndex snapshots, ChangeLogSettings settings) {
+    /// All clusters share these. The names of an unmerged log take megabytes, so few threads may hold them at once.
+    record Turns(Semaphore indexing, Semaphore merging, Semaphore listingOffSite) {
+        Turns() {
+            this(new Semaphore(1), new Semaphore(1), new Semaphore(2, true));
+        }
+    }
+
+    ChangeLogIndex(SnapshotIndex snapshots, ChangeLogSettings settings, Turns turns, Cancellation isLeading) {
         this.snapshots = snapshots;
+        this.turns = turns;
+        this.isLeading = isLeading;
         this.settings = settings;
         ports = snapshots.ports().changeLog().orElseThrow();
         notes = new ChangeLogNotes(snapshots.ports().folder());
@@ -104,16 +114,24 @@ final class ChangeLogIndex {
         return recorder;
     }
 
-    ReadWriteLock filesLock() {
+    ReentrantReadWriteLock filesLock() {
         return filesLock;
     }
 
-    /// The copies that the off-site storage is known to have, with their sizes.
-    NavigableMap<ChangeLogFile, Long> offSite() {
-        return offSite;
+    Turns turns() {
+        return turns;
     }
 
-    private long fileBytes() {
+    /// The copies that the off-site storage is known to have.
+    ChangeLogListing offSite() {
+        return Objects.requireNonNull(offSite.get());
+    }
+
+    void updateOffSite(UnaryOperator<ChangeLogListing> change) {
+        offSite.updateAndGet(change);
+    }
+
+    long fileBytes() {
         return Math.min(MAX_FILE_BYTES, settings.maxBytes() / 16);
     }
 
@@ -124,39 +142,52 @@ final class ChangeLogIndex {
 
     private void requireSpace() throws IOException {
         snapshots.ports().requireSpace(fileBytes());
-        var used = ports.folder().list().values().stream()
-                .mapToLong(Long::longValue)
-                .sum();
+        var used =
+                listFiles().sizes().values().stream().mapToLong(Long::longValue).sum();
         if (used + fileBytes() > settings.maxBytes()) {
             throw new IOException("the log has reached its `max-size` of " + Amounts.bytes(settings.maxBytes()));
         }
-    }
-
-    /// Each look goes through the names of all files, so a long log gets fewer: every five seconds after a week.
-    synchronized Duration pollInterval() {
-        return Duration.ofSeconds(1 + listing.map(last -> last.files().size()).orElse(0) / FILES_PER_SECOND);
     }
 
     void setFault(ChangeLogState.Fault fault, Optional<String> why) {
         why.ifPresentOrElse(clause -> faults.put(fault, clause), () -> faults.remove(fault));
     }
 
-    void listOffSite(OffSiteCaller calls, Duration within, Cancellation cancel) throws IOException {
+    /// Returns every copy that is stored, and keeps a summary of them.
+    NavigableMap<ChangeLogFile, Long> listOffSite(OffSiteCaller calls, Duration within, Cancellation cancel)
+            throws IOException {
         var storage = ports.offSiteStorage().orElseThrow();
-        var known = Set.copyOf(offSite.keySet());
-        var listed = new HashMap<ChangeLogFile, Long>();
+        var known = offSite().sizes().keySet();
+        var listed = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
         calls.call(within, cancel, storage::list)
                 .forEach((name, bytes) -> ChangeLogFile.parse(name).ifPresent(file -> listed.put(file, bytes)));
-        offSite.putAll(listed);
-        known.stream().filter(file -> !listed.containsKey(file)).forEach(offSite::remove);
+        // The copier may have added files meanwhile.
+        updateOffSite(
+                now -> ChangeLogListing.of(listed).fillFrom(now.without(known)).summarize(fileBytes()));
+        return listed;
     }
 
-    /// Returns the sealed files on the bot's disk. They include all that come before `unsealed`.
-    synchronized NavigableMap<ChangeLogFile, Long> listFiles(Optional<ChangeLogFile> unsealed) throws IOException {
-        return readListing(unsealed).files();
+    /// Returns the index of the sealed files on the bot's disk. Only the first call lists them.
+    ChangeLogListing listFiles() throws IOException {
+        if (ports.folder().index().isEmpty()) {
+            turns.indexing().acquireUninterruptibly();
+            try {
+                isLeading.throwIfCanceled();
+                if (ports.folder().index().isEmpty()) {
+                    var _ = reindex();
+                }
+            } finally {
+                turns.indexing().release();
+            }
+        }
+        return ports.folder().index().orElseThrow();
     }
 
-    private Listing readListing(Optional<ChangeLogFile> unsealed) throws IOException {
+    ChangeLogListing reindex() throws IOException {
+        return ports.folder().reindex(fileBytes());
+    }
+
+    private Listing readListing(Optional<ChangeLogFile> unsealed) {
         var known = snapshots.scheduleState();
         var version = List.of(
                 unsealed.map(file -> List.of(file.timeline(), file.first())),
@@ -167,21 +198,19 @@ final class ChangeLogIndex {
                 && last.version().equals(version)
                 && now.minus(last.at()).compareTo(LISTING_LIFETIME) < 0);
         if (kept.isEmpty()) {
-            listing = Optional.of(new Listing(version, now, ports.folder().list(), snapshots.catalogWithoutRecord()));
+            listing = Optional.of(new Listing(version, now, snapshots.catalogWithoutRecord()));
         }
         return listing.orElseThrow();
     }
 
     /// What the off-site storage has can neither keep a file here nor make it go.
-    synchronized List<ChangeLogFile> findExpiredOnDisk(Optional<ChangeLogFile> unsealed) throws IOException {
-        var listed = readListing(unsealed);
+    synchronized List<ChangeLogFile> findExpiredOnDisk(ChangeLogListing files, Optional<ChangeLogFile> unsealed) {
+        var known = readListing(unsealed).catalog();
         return toCatalog(
-                        listed.files(),
+                        files,
                         unsealed,
-                        listed.catalog().all().stream()
-                                .filter(listed.catalog()::isOnDisk)
-                                .toList())
-                .findExpired(retainedBytes(), snapshots.clock().now());
+                        known.all().stream().filter(known::isOnDisk).toList())
+                .findExpired(retainedBytes(), snapshots.clock());
     }
 
     synchronized void forgetListing() {
@@ -189,9 +218,8 @@ final class ChangeLogIndex {
     }
 
     /// Returns the catalog of these files, and of the log's unsealed end.
-    ChangeLogCatalog toCatalog(Map<ChangeLogFile, Long> files, Optional<ChangeLogFile> unsealed, List<Snapshot> bases) {
-        var all = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
-        all.putAll(files);
+    ChangeLogCatalog toCatalog(ChangeLogListing files, Optional<ChangeLogFile> unsealed, List<Snapshot> bases) {
+        var all = new TreeMap<>(files.sizes());
         unsealed.ifPresent(file -> all.putIfAbsent(file, 0L));
         return new ChangeLogCatalog(all, bases, notes.mismatches());
     }
@@ -212,9 +240,8 @@ final class ChangeLogIndex {
     /// Brings the state up to date, and returns the catalog that it shows.
     synchronized ChangeLogCatalog refresh() throws IOException {
         var progress = recorder.progress();
+        var files = listFiles().fillFrom(offSite());
         var listed = readListing(progress.unsealed());
-        var files = new TreeMap<>(offSite);
-        files.putAll(listed.files());
         var catalog = toCatalog(files, progress.unsealed(), listed.catalog().all());
         var growing = progress.unsealed()
                 .filter(_ -> progress.failure().isEmpty() && !faults.containsKey(ChangeLogState.Fault.BEHIND));
@@ -223,7 +250,7 @@ final class ChangeLogIndex {
                         stretch.toSpan(growing.filter(stretch.files()::contains).isPresent()).stream())
                 .toList();
         var recorded =
-                notes.mergeDeletions(progress.deletions(), snapshots.clock().now());
+                notes.mergeDeletions(progress.deletions(), snapshots.clock().retentionTime());
         var deletions = located.map(exact -> exact.replaceIn(recorded)).orElse(recorded).stream()
                 .filter(one -> spans.stream().anyMatch(span -> span.contains(one)))
                 .toList();

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 /// storage nor a long snapshot delays a change on its way to the disk.
 final class ChangeLogJob {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogJob.class);
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
     private static final Duration EXAMINATION_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CRASH_DELAY = Duration.ofSeconds(10);
@@ -43,6 +44,7 @@ final class ChangeLogJob {
     private static final Duration MAX_START_TIME = Duration.ofSeconds(15);
 
     private final ChangeLogIndex log;
+    private final ChangeLogPruner pruner;
     private final SnapshotIndex index;
     private final EarlySnapshotPolicy earlySnapshots;
     private final SnapshotFetcher fetcher;
@@ -64,7 +66,8 @@ final class ChangeLogJob {
             Executor threads,
             Cancellation isLeading,
             Supplier<Set<String>> snapshotsInUse,
-            BooleanSupplier isRunning) {}
+            BooleanSupplier isRunning,
+            ChangeLogIndex.Turns turns) {}
 
     private interface Pass {
         Duration run() throws IOException;
@@ -83,7 +86,8 @@ final class ChangeLogJob {
         this.notifier = notifier;
         this.host = host;
         clock = index.clock();
-        log = new ChangeLogIndex(index, settings);
+        log = new ChangeLogIndex(index, settings, host.turns(), host.isLeading());
+        pruner = new ChangeLogPruner(log);
         earlySnapshots = new EarlySnapshotPolicy(log, settings);
         calls = new OffSiteCaller(host.threads(), clock);
         restorer = new PointInTimeRestorer(log, fetcher, host.snapshotsInUse(), host.isLeading());
@@ -92,7 +96,7 @@ final class ChangeLogJob {
         text = new ChangeLogNoticeText(index.ports().cluster());
         startedAt = clock.elapsed();
         nextCleanupAt = clock.elapsed();
-        loops.add(new Loop(log.recorder()::runPass, log.recorder()::stop, new AtomicBoolean()));
+        loops.add(new Loop(this::record, log.recorder()::stop, new AtomicBoolean()));
         loops.add(new Loop(this::keepHouse, () -> {}, new AtomicBoolean()));
         loops.add(new Loop(this::examineLosses, () -> {}, new AtomicBoolean()));
         log.ports().offSiteStorage().ifPresent(storage -> {
@@ -153,6 +157,12 @@ final class ChangeLogJob {
         new ChangeLogReplayTester(log, calls).testNewest(cancel);
     }
 
+    /// The recorder finds its last file in the index, which waits for its turn.
+    private Duration record() throws IOException {
+        var _ = log.listFiles();
+        return log.recorder().runPass();
+    }
+
     private Duration keepHouse() throws IOException {
         var progress = log.recorder().progress();
         var lag = clock.elapsed().minus(Collections.max(List.of(progress.completeAt(), startedAt)));
@@ -166,7 +176,7 @@ final class ChangeLogJob {
         earlySnapshots.update(log.refresh());
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());
-        return log.pollInterval();
+        return HOUSEKEEPING_INTERVAL;
     }
 
     /// Without this, a restore still works, but the advice may go further back. Returns the pause until the next time.
@@ -233,13 +243,7 @@ final class ChangeLogJob {
             return;
         }
         try {
-            var expired = log.findExpiredOnDisk(unsealed);
-            for (var file : expired) {
-                log.ports().folder().delete(file);
-            }
-            if (!expired.isEmpty()) {
-                log.forgetListing();
-            }
+            pruner.prune(unsealed, host.isLeading());
             if (clock.elapsed().compareTo(nextCleanupAt) >= 0) {
                 nextCleanupAt = clock.elapsed().plus(CLEANUP_INTERVAL);
                 log.ports().fetched().deleteAll();
@@ -312,7 +316,7 @@ final class ChangeLogJob {
                 if (withSnapshots) {
                     index.listOffSite(calls, within, host.isLeading());
                 }
-                log.listOffSite(calls, within, host.isLeading());
+                var _ = log.listOffSite(calls, within, host.isLeading());
             } catch (IOException e) {
                 problem = Optional.of("I cannot list its off-site copies: " + IoErrorText.describe(e));
             }

@@ -102,11 +102,12 @@ final class ChangeLogNotes {
 
     /// Adds what the recorder has found, which may have grown since, and keeps the largest that are not too old.
     /// Returns them, the oldest first.
-    synchronized List<ChangeLogState.Deletion> mergeDeletions(List<ChangeLogState.Deletion> found, Instant now) {
+    synchronized List<ChangeLogState.Deletion> mergeDeletions(
+            List<ChangeLogState.Deletion> found, Instant retentionTime) {
         var starts = new HashSet<String>();
         var merged = Stream.concat(found.stream(), deletions.stream())
                 .filter(one -> starts.add(one.before() + " " + one.at()))
-                .filter(one -> one.at().isAfter(now.minus(ChangeLogCatalog.MAX_AGE)))
+                .filter(one -> one.at().isAfter(retentionTime.minus(ChangeLogCatalog.MAX_AGE)))
                 .sorted(Comparator.comparingLong(ChangeLogState.Deletion::keys)
                         .thenComparing(ChangeLogState.Deletion::at)
                         .reversed())

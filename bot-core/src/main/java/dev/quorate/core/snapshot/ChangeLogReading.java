@@ -2,6 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeLogListing;
 import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.ChangeRecord;
 import dev.quorate.core.cluster.Utc;
@@ -21,11 +22,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// One use of the log's files, which nothing deletes meanwhile. It fetches those that are only off-site, and verifies
-/// each before it is read. A file that fails is left out, which makes the catalog shorter and adds a warning.
+/// One use of the log's files, which nothing deletes or merges meanwhile. It fetches those that are only off-site,
+/// and verifies each before it is read. A file that fails is left out, which makes the catalog shorter and adds a
+/// warning.
 final class ChangeLogReading implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 20;
 
@@ -41,6 +42,9 @@ final class ChangeLogReading implements AutoCloseable {
     private final Set<ChangeLogFile> unavailable = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final List<ChangeLogReader> readers = new ArrayList<>();
+
+    /// Every off-site copy, once the index has not been enough.
+    private Optional<ChangeLogListing> allCopies = Optional.empty();
 
     interface Attempt<T> {
         T run(ChangeLogCatalog catalog) throws IOException;
@@ -84,18 +88,39 @@ final class ChangeLogReading implements AutoCloseable {
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
+                if (!unavailable.isEmpty()
+                        && allCopies.isEmpty()
+                        && ports.offSiteStorage().isPresent()) {
+                    listAllCopies();
+                }
             }
         }
     }
 
+    /// The changes of a copy that is not there, or is damaged, may be in its parts or in a merged file.
+    private void listAllCopies() throws Cancellation.Preempted {
+        try {
+            var listed = index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel);
+            allCopies = Optional.of(new ChangeLogListing(listed, Set.of()));
+        } catch (Cancellation.Preempted e) {
+            throw e;
+        } catch (IOException e) {
+            problems.add("I cannot list its off-site copies: " + IoErrorText.describe(e));
+            allCopies = Optional.of(index.offSite());
+        }
+    }
+
+    private ChangeLogListing copies() {
+        return allCopies.orElseGet(index::offSite);
+    }
+
     private ChangeLogCatalog readCatalog() throws IOException {
-        var files = new TreeMap<>(index.offSite());
-        files.keySet().removeAll(unavailable);
-        files.putAll(ports.fetched().list());
-        files.putAll(ports.folder().list());
+        var files = index.reindex()
+                .fillFrom(ChangeLogListing.of(ports.fetched().list()))
+                .fillFrom(copies().without(unavailable));
         // It has no changes to read, and only tells how long the cluster has stayed at the last revision.
         var idle = end.map(file -> ChangeLogFile.marker(file.timeline(), file.last(), file.to()))
-                .filter(marker -> files.keySet().stream()
+                .filter(marker -> files.sizes().keySet().stream()
                         .anyMatch(file -> file.timeline().equals(marker.timeline()) && file.last() == marker.last()));
         return index.toCatalog(
                 files, idle, index.snapshots().catalogWithoutRecord().all());
@@ -118,8 +143,12 @@ final class ChangeLogReading implements AutoCloseable {
             var folder = Stream.of(ports.folder(), ports.fetched())
                     .filter(one -> one.has(file))
                     .findFirst();
-            if (folder.isEmpty() && !index.offSite().containsKey(file) && !file.hasChanges()) {
+            if (folder.isEmpty() && !copies().sizes().containsKey(file) && !file.hasChanges()) {
                 return Optional.empty();
+            }
+            if (folder.isEmpty() && copies().summaries().contains(file)) {
+                unavailable.add(file);
+                throw new FileUnusable();
             }
             if (!(folder.isPresent() ? folder.get().verify(file) : fetch(file))) {
                 problems.add("the file with the changes of " + Utc.day(file.from()) + " is damaged");
@@ -134,7 +163,7 @@ final class ChangeLogReading implements AutoCloseable {
     private boolean fetch(ChangeLogFile file) throws IOException {
         try {
             var storage = ports.offSiteStorage().orElseThrow(() -> new NoSuchFileException(file.name()));
-            index.snapshots().ports().requireSpace(index.offSite().getOrDefault(file, 0L));
+            index.snapshots().ports().requireSpace(copies().sizes().getOrDefault(file, 0L));
             return calls.call(OffSiteCaller.CALL_TIMEOUT, cancel, watched -> {
                 try (var bytes = storage.open(file.name(), watched)) {
                     return ports.fetched().receive(file, bytes, watched);

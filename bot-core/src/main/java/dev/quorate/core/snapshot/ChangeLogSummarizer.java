@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.RestorePoint;
@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.StoredKeys;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /// Chooses the files and the snapshots that tell what has changed in a span of time, and what has become of it.
@@ -37,22 +36,32 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
                 var files = stretch.listFiles(first, stretch.end().revision()).stream()
                         .filter(file -> (!file.to().isBefore(from) || file.last() > baseRevision)
                                 && !file.from().isAfter(end));
-                count(counter, files.toList(), first, base, oldest);
+                count(counter, readUntil(end, reading.open(files.toList(), first)), base, oldest);
             }
             if (later.isPresent()) {
                 var first = later.get().revision() + 1;
-                count(counter, stretch.listFiles(first, stretch.end().revision()), first, later, oldest);
+                var files = stretch.listFiles(first, stretch.end().revision());
+                count(counter, reading.open(files, first)::nextChange, later, oldest);
             }
         }
         return counter.toSummary(reading.problems().isEmpty());
     }
 
-    private void count(
-            ChangeCounter counter, List<ChangeLogFile> files, long first, Optional<Snapshot> base, long oldest)
+    /// The answer must not depend on where a file ends, which a merge changes.
+    private static ChangeCounter.Changes readUntil(Instant end, ChangeLogReader reader) {
+        return () -> {
+            var next = reader.nextChange();
+            while (next.isPresent() && next.get().at().isAfter(end)) {
+                next = reader.nextChange();
+            }
+            return next;
+        };
+    }
+
+    private void count(ChangeCounter counter, ChangeCounter.Changes changes, Optional<Snapshot> base, long oldest)
             throws IOException {
         var onDisk = base.filter(index.catalogWithoutRecord()::isOnDisk);
-        counter.count(
-                reading.open(files, first)::nextChange, onDisk.map(this::toBase), index.readLeasedKeys(base), oldest);
+        counter.count(changes, onDisk.map(this::toBase), index.readLeasedKeys(base), oldest);
     }
 
     private ChangeCounter.Base toBase(Snapshot snapshot) {

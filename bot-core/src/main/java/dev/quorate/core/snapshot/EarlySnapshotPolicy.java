@@ -79,7 +79,7 @@ final class EarlySnapshotPolicy {
                     + stretch.start().revision());
         }
         var base = stretch.bases().getFirst();
-        var room = settings.maxBytes() - catalog.sizeOf(catalog.findHeldFiles(log.retainedBytes(), clock.now()));
+        var room = settings.maxBytes() - catalog.sizeOf(catalog.findHeldFiles(log.retainedBytes(), clock));
         if (catalog.sizeOf(catalog.listFilesSinceSnapshot()) > room / 2) {
             return Optional.of("size " + base.fileName());
         }

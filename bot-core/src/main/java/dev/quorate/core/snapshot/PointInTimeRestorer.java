@@ -1,7 +1,6 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeRecord;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
@@ -268,25 +267,32 @@ final class PointInTimeRestorer {
 
     private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, Instant time)
             throws IOException {
-        var first = stretch.files().reversed().stream()
-                .filter(file -> file.hasChanges() && !file.from().isAfter(time))
-                .findFirst()
-                .map(ChangeLogFile::first)
-                .orElse(stretch.files().getFirst().first());
-        var files = stretch.listFiles(first, Long.MAX_VALUE).stream()
-                .filter(ChangeLogFile::hasChanges)
-                .limit(2);
-        var changes = reading.open(files.toList(), first);
+        var files = stretch.listFilesAround(time);
+        var first = (files.isEmpty() ? stretch.files() : files).getFirst().first();
+        var changes = reading.open(files, first);
         var revision = first - 1;
-        var next = changes.nextChange();
-        for (; next.isPresent() && !next.get().at().isAfter(time); next = changes.nextChange()) {
-            revision = next.get().change().endsRevision() ? next.get().change().revision() : revision;
+        var reached = Instant.EPOCH;
+        var next = Optional.<ChangeRecord.Received>empty();
+        for (var one = changes.nextChange(); one.isPresent(); one = changes.nextChange()) {
+            var at = one.get().at();
+            // A change with a date from a wrong clock counts only if a later one is known to be early enough.
+            if (at.isAfter(time) || Snapshot.isInFuture(reached, at)) {
+                next = next.isPresent() ? next : one;
+            } else {
+                revision = one.get().change().revision();
+                reached = at;
+                next = Optional.empty();
+            }
         }
         var remarks = new ArrayList<String>();
         if (next.filter(ChangeRecord.Received::isLate).isPresent()) {
             remarks.add("WARNING: I received the changes after revision " + revision + " late, from "
                     + Utc.day(next.get().at()) + " on. Some may be from before " + Utc.clock(time)
                     + ", and this restore loses them. To keep them, name a revision; `changes` lists them.");
+        }
+        if (next.filter(change -> !change.at().isAfter(time)).isPresent()) {
+            remarks.add("WARNING: My clock was set back after revision " + revision + ". Later changes may be from"
+                    + " before " + Utc.clock(time) + ", and this restore loses them. To keep them, name a revision.");
         }
         if (time.isAfter(stretch.end().at().plusSeconds(5))) {
             remarks.add("WARNING: You asked for " + Utc.day(time) + ", but the change log ends at "

@@ -66,6 +66,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private final Clock clock;
     private final Executor threads;
     private final AtomicInteger activeRestores = new AtomicInteger();
+    private final ChangeLogIndex.Turns logTurns = new ChangeLogIndex.Turns();
     private final ReentrantLock stagingKeys = new ReentrantLock();
     private final Set<OffSiteCopier> activeCopiers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Duration> busySince = Optional.empty();
@@ -126,7 +127,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
                 schedule,
                 context.isWatched().test(name),
                 text -> context.rooms().accept(name, text));
-        var host = new ChangeLogJob.Host(threads, this::requireLeadingBot, this::snapshotsInUse, () -> isRunning(name));
+        var host = new ChangeLogJob.Host(
+                threads, this::requireLeadingBot, this::snapshotsInUse, () -> isRunning(name), logTurns);
         var changeLog =
                 schedule.changeLog().map(settings -> new ChangeLogJob(known, settings, fetcher, notifier, host));
         var localJob = new LocalSnapshotJob(known, schedule, this::snapshotsInUse, notifier, changeLog);

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,11 +17,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In these logs a file has 100 bytes, and the minute of each change is its revision unless a test shifts it.
 final class ChangeLogCatalogTest {
     private static final Instant START = Instant.parse("2026-12-30T00:00:00Z");
     private static final ClusterId CLUSTER = new ClusterId(7);
+
+    private static final long WEEK = 7 * 24 * 60;
+    private static final long MONTH = 30 * 24 * 60;
 
     private final NavigableMap<ChangeLogFile, Long> files = new TreeMap<>(ChangeLogFile.OLDEST_FIRST);
     private final List<Snapshot> snapshots = new ArrayList<>();
@@ -57,7 +63,7 @@ final class ChangeLogCatalogTest {
     }
 
     private List<Long> expired(long maxBytes, long minute) {
-        return catalog().findExpired(maxBytes, minute(minute)).stream()
+        return catalog().findExpired(maxBytes, new SettableClock(minute(minute))).stream()
                 .map(ChangeLogFile::last)
                 .toList();
     }
@@ -138,7 +144,7 @@ final class ChangeLogCatalogTest {
     }
 
     private void prune(long maxBytes, long minute) {
-        catalog().findExpired(maxBytes, minute(minute)).forEach(files::remove);
+        catalog().findExpired(maxBytes, new SettableClock(minute(minute))).forEach(files::remove);
     }
 
     @Test
@@ -196,5 +202,99 @@ final class ChangeLogCatalogTest {
         assertThat(expired(1000, 13 * day - 1)).isEmpty();
         assertThat(expired(300, 12 * day)).as("the size still counts").containsExactly(10L);
         assertThat(expired(1000, 13 * day + 1)).containsExactly(10L, 20L, 30L);
+    }
+
+    /// Gives the file that ends with this revision the dates of a wrong clock.
+    private void misdate(long last, long minutes) {
+        var file = files.keySet().stream()
+                .filter(one -> one.last() == last)
+                .findFirst()
+                .orElseThrow();
+        files.remove(file);
+        var by = Duration.ofMinutes(minutes);
+        files.put(
+                new ChangeLogFile(
+                        file.timeline(),
+                        file.first(),
+                        last,
+                        file.from().plus(by),
+                        file.to().plus(by)),
+                100L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {MONTH, -MONTH})
+    void a_misdated_file_expires_with_its_neighbors(long error) {
+        log(LogTimeline.StartReason.FIRST, 0, 60, 0);
+        snapshot(5, 0);
+        snapshot(55, 0);
+        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(55), "")));
+        misdate(30, error);
+
+        assertThat(expired(1000, 60)).isEmpty();
+        assertThat(expired(1000, WEEK + 15)).containsExactly(10L);
+        assertThat(expired(1000, WEEK + 45)).containsExactly(10L, 20L, 30L, 40L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {MONTH, -MONTH})
+    void a_time_is_looked_for_in_its_own_file_and_not_in_a_misdated_one(long error) {
+        log(LogTimeline.StartReason.FIRST, 0, 60, 0);
+        snapshot(0, 0);
+        misdate(30, error);
+        var stretch = catalog().stretches().getFirst();
+
+        assertThat(stretch.listFilesAround(minute(0)))
+                .extracting(ChangeLogFile::last)
+                .containsExactly(10L);
+        assertThat(stretch.listFilesAround(minute(15)))
+                .extracting(ChangeLogFile::last)
+                .containsExactly(20L);
+        assertThat(stretch.listFilesAround(minute(45)))
+                .extracting(ChangeLogFile::last)
+                .containsExactly(50L);
+    }
+
+    @Test
+    void a_snapshot_of_a_clock_that_is_behind_does_not_make_the_earlier_log_useless() {
+        files.put(ChangeLogFile.marker(timelineFrom(-2 * MONTH), 0, minute(0)), 0L);
+        for (var first = 1; first < 60; first += 10) {
+            files.put(
+                    new ChangeLogFile(timelineFrom(-2 * MONTH), first, first + 9, minute(first), minute(first + 9)),
+                    1L);
+        }
+        snapshot(0, 0);
+        snapshot(55, -MONTH);
+        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(55), "")));
+        misdate(60, -MONTH);
+
+        assertThat(expired(1000, 60 - MONTH)).isEmpty();
+    }
+
+    private static LogTimeline timelineFrom(long minute) {
+        return new LogTimeline(1, minute(minute), CLUSTER, LogTimeline.StartReason.FIRST);
+    }
+
+    @Test
+    void a_timeline_that_began_while_the_clock_was_ahead_takes_the_later_snapshots() {
+        files.put(ChangeLogFile.marker(timelineFrom(MONTH), 0, minute(MONTH)), 0L);
+        files.put(new ChangeLogFile(timelineFrom(MONTH), 1, 10, minute(1), minute(10)), 100L);
+        snapshot(0, MONTH);
+        snapshot(5, 0);
+
+        assertThat(spans()).containsExactly("5-10 [s5]");
+    }
+
+    @Test
+    void a_timeline_that_began_while_the_clock_was_behind_does_not_claim_the_time_of_the_one_before() {
+        log(LogTimeline.StartReason.FIRST, 0, 30, 0);
+        snapshot(5, 0);
+        var later = new LogTimeline(1, minute(40 - MONTH), CLUSTER, LogTimeline.StartReason.GAP);
+        files.put(new ChangeLogFile(later, 41, 50, minute(41 - MONTH), minute(50)), 100L);
+        snapshot(41, -MONTH);
+        snapshot(45, 0);
+
+        assertThat(spans()).containsExactly("5-30 [s5]", "45-50 [s45]");
+        assertThat(expired(1000, 60)).isEmpty();
     }
 }

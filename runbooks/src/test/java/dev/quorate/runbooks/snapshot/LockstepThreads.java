@@ -5,6 +5,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -25,6 +26,17 @@ final class LockstepThreads implements Executor, Clock {
     @Override
     public Instant now() {
         return clock.now();
+    }
+
+    @Override
+    public Duration elapsed() {
+        return clock.elapsed();
+    }
+
+    /// Like the real clock's, it does not follow a jump ahead.
+    @Override
+    public Instant retentionTime() {
+        return Collections.min(List.of(now(), Instant.EPOCH.plus(elapsed())));
     }
 
     @Override

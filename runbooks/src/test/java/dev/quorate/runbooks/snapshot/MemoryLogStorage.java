@@ -15,7 +15,11 @@ import java.util.stream.Collectors;
 
 /// The off-site copies of a change log.
 final class MemoryLogStorage implements ChangeLogStorage {
-    private final Map<String, byte[]> copies = new HashMap<>();
+    final Map<String, byte[]> copies = new HashMap<>();
+    boolean refusesDeletions;
+
+    /// Runs after each change of the copies.
+    Runnable afterChange = () -> {};
 
     @Override
     public Map<String, Long> list(Cancellation cancel) {
@@ -26,6 +30,7 @@ final class MemoryLogStorage implements ChangeLogStorage {
     @Override
     public void put(Path file, Cancellation cancel) throws IOException {
         copies.put(file.toFile().getName(), Files.readAllBytes(file));
+        afterChange.run();
     }
 
     @Override
@@ -35,7 +40,11 @@ final class MemoryLogStorage implements ChangeLogStorage {
     }
 
     @Override
-    public void delete(String fileName, Cancellation cancel) {
+    public void delete(String fileName, Cancellation cancel) throws IOException {
+        if (refusesDeletions) {
+            throw new IOException("the objects are locked");
+        }
         copies.remove(fileName);
+        afterChange.run();
     }
 }

@@ -3,12 +3,15 @@ package dev.quorate.runbooks.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.changelog.ChangeLogFolder;
+import dev.quorate.core.changelog.ChangeQuery;
+import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
@@ -18,6 +21,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Phrase;
@@ -34,8 +38,10 @@ import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.SceneFactory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +58,7 @@ final class RecordingBot implements AutoCloseable {
 
     final SettableClock clock = new SettableClock(Scene.AT);
     final List<String> room = new ArrayList<>();
+    final MemoryLogStorage logCopies = new MemoryLogStorage();
     final ModelEtcd etcd;
 
     /// Both take effect at the next restart.
@@ -61,7 +68,6 @@ final class RecordingBot implements AutoCloseable {
 
     private final LockstepThreads threads = new LockstepThreads(clock);
     private final MemoryPlace place = new MemoryPlace(clock);
-    private final MemoryLogStorage logCopies = new MemoryLogStorage();
     private final SnapshotSchedule schedule;
     private SnapshotScheduler scheduler;
     private Lineage lineage = Lineage.of(Scene.CLUSTER);
@@ -281,6 +287,11 @@ final class RecordingBot implements AutoCloseable {
                 .orElseThrow()
                 .answer(Optional.empty(), seen, (_, _) -> Optional.empty())
                 .text();
+    }
+
+    ChangeSummary summarize(Instant from, Instant to) throws IOException {
+        var query = new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.values()));
+        return scheduler.summarizeChanges(Scene.NAME, query, from, to);
     }
 
     /// Gets the file for a name or a moment, and saves the time that a plan takes.
