@@ -12,6 +12,7 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.store.file.RecordBookmark;
+import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.table.DeliveryTable;
 import dev.quorate.store.table.OutboxBacklog;
 import dev.quorate.store.table.OutboxTables;
@@ -33,6 +34,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The audit record in a database, with the outbox and the inbox beside it. The tables are the same in every database.
 /// A subclass decides whether they may be read or written now, and translates the database's errors.
@@ -40,6 +43,8 @@ import org.jdbi.v3.core.Jdbi;
 /// Every refusal is a [StoreException] whose text is one sentence for a person; its cause is for the log.
 public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseable
         permits SqliteAuditRecord, PostgresqlAuditRecord, StandbyAuditRecord {
+    private static final Logger LOG = LoggerFactory.getLogger(SqlAuditRecord.class);
+
     final Jdbi database;
     private final RowSigner signatures;
     private final RunTables runs;
@@ -110,6 +115,29 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     @Override
     public List<RunId> openRuns() {
         return query(runs::listOpenRuns);
+    }
+
+    @Override
+    public <T> Optional<T> readSummary(String name, Class<T> type) {
+        var stored = outbox().metadata(OutboxTables.SUMMARY_OWNER, name);
+        try {
+            return stored.map(json -> new StrictJson<>(type, "the summary").read(name, json));
+        } catch (StoreException e) {
+            LOG.info("a summary is made again: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public <T> void saveSummary(String name, Class<T> type, T summary) {
+        try {
+            if (isWritable()) {
+                var json = new StrictJson<>(type, "the summary").write(name, summary);
+                outbox().markDelivered(OutboxTables.SUMMARY_OWNER, List.of(), Map.of(name, json));
+            }
+        } catch (StoreException e) {
+            LOG.debug("the summary {} was not stored: {}", name, e.getMessage());
+        }
     }
 
     /// Returns the runs whose plan digest starts with `digest`, newest first, including unreadable ones.
@@ -250,12 +278,20 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     }
 
     /// Verifies the whole record against its hashes and against a checkpoint that was kept elsewhere.
-    public synchronized RecordVerification verify(Optional<AuditCheckpoint> witness) {
-        var found = query(() -> new RecordVerifier(seals, signatures, witness).run());
+    public RecordVerification verify(Optional<AuditCheckpoint> witness) {
+        return verifyAfter(0, witness);
+    }
+
+    synchronized RecordVerification verifyAfter(long position, Optional<AuditCheckpoint> witness) {
+        var found = query(() -> new RecordVerifier(seals, signatures, witness).verifyAfter(position));
         if (found instanceof RecordVerification.Intact(var last)) {
             checkedUpTo = last.position();
         }
         return found;
+    }
+
+    RecordVerification verifyEvents(long from, long to) {
+        return queryKeepingLease(() -> new RecordVerifier(seals, signatures, Optional.empty()).verifyEvents(from, to));
     }
 
     /// Returns one sentence for each chat message found since the last call that no bot stored. Such a message is

@@ -102,7 +102,7 @@ final class StoreAudit {
     private RecordVerification opened(Connection connection, Optional<AuditCheckpoint> witness) throws SQLException {
         SqliteFile.requireIntact(file, connection);
         return new RecordVerifier(new SealTable(Jdbi.create(connection), RowSigner.none()), RowSigner.none(), witness)
-                .run();
+                .verifyAfter(0);
     }
 
     /// Checks every query that the bot makes on a record against the same prefix of what was written.

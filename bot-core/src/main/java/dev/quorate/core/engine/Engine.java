@@ -284,6 +284,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// meantime, and continues the runs that need no person. Then answers the messages left unanswered at shutdown,
     /// in order of arrival and before anything new. Chats must start listening only afterwards.
     public void recover(RecordContinuity continuity) {
+        rooms.queues().forEach(queue -> revisionTracker.preload(queue.name()));
         watch.resumeIncidents();
         var left = new ArrayList<IncomingMessage>();
         runResumer.resumeAll(continuity, () -> {

@@ -13,7 +13,6 @@ import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,57 +24,46 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Derives a cluster's lineage from its runs, so it is there for every record, whichever version wrote that. Only what
 /// happened without a plan is stored for it.
 public final class LineageReader {
-    private static final Logger LOG = LoggerFactory.getLogger(LineageReader.class);
+    private record Facts(
+            List<PastRun> runs, Optional<ClusterId> pinned, Optional<Instant> returned, StoredTrail trail) {}
+
+    private record Derived(Facts facts, Lineage lineage) {}
 
     private final AuditRecord audit;
+    private final Map<ClusterName, RunSummaries> summaries = new ConcurrentHashMap<>();
 
-    /// A run that is over never changes, so it is read once.
-    private final Map<RunId, PastRun> finishedRuns = new ConcurrentHashMap<>();
+    /// Each poll of the watch asks for the lineage, and its facts rarely change.
+    private final Map<ClusterName, Derived> lastDerived = new ConcurrentHashMap<>();
 
     public LineageReader(AuditRecord audit) {
         this.audit = audit;
     }
 
-    /// Tells which ids belong to this cluster, by its audit record and its pinned id. Only reads.
+    /// Tells which ids belong to this cluster, by its audit record and its pinned id.
     public Lineage read(Inventory cluster, Outbox outbox) {
-        return derive(
-                readPastRuns(cluster.name()),
-                cluster.id(),
-                Optional.empty(),
-                HistoryMarks.readTrail(outbox, cluster.name()));
+        var trail = HistoryMarks.readTrail(outbox, cluster.name());
+        return read(cluster, readPastRuns(cluster.name()), Optional.empty(), trail);
     }
 
-    /// Oldest first. An older run that cannot be read must not keep a cluster from being repaired.
+    Lineage read(Inventory cluster, List<PastRun> runs, Optional<Instant> returned, StoredTrail trail) {
+        var facts = new Facts(runs, cluster.id(), returned, trail);
+        var last = lastDerived.get(cluster.name());
+        if (last == null || !last.facts().equals(facts)) {
+            last = new Derived(facts, derive(runs, cluster.id(), returned, trail));
+            lastDerived.put(cluster.name(), last);
+        }
+        return last.lineage();
+    }
+
+    /// Oldest first.
     List<PastRun> readPastRuns(ClusterName cluster) {
-        var found = new ArrayList<PastRun>();
-        for (var run : audit.runs(cluster)) {
-            try {
-                var past = readRun(run);
-                if (past.hasClusterId() || !past.stops().begun().isEmpty()) {
-                    found.add(past);
-                }
-            } catch (AuditRecord.StoreException e) {
-                if (found.stream().noneMatch(PastRun::hasClusterId)) {
-                    throw e;
-                }
-                LOG.warn("run {} cannot be read, so its cluster id and revision do not count", run, e);
-            }
-        }
-        return found.reversed();
-    }
-
-    private PastRun readRun(RunId run) {
-        var past = Optional.ofNullable(finishedRuns.get(run)).orElseGet(() -> PastRun.of(audit.entries(run)));
-        if (past.state().isOver()) {
-            finishedRuns.put(run, past);
-        }
-        return past;
+        return summaries
+                .computeIfAbsent(cluster, _ -> new RunSummaries(audit, cluster))
+                .list();
     }
 
     /// `returned` is when lost data came back without a run.

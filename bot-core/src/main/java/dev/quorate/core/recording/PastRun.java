@@ -30,12 +30,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What one run says about the past of its cluster.
+/// What one run says about the past of its cluster. [RunSummaries] stores it, and has a version for its rules.
 ///
 /// - `id`: that of its plan; for a restore, the new one
 /// - `replaced`: the id before a restore or the end of a split, if its plan names it
@@ -70,9 +69,16 @@ record PastRun(
     /// set its data aside, and on the `started` ones the former. `retired` are those that it takes out.
     record Stops(
             Map<Address, PlannedStop> begun,
-            Set<Address> ended,
-            Set<Address> started,
-            Map<Address, Retirement> retired) {}
+            List<Address> ended,
+            List<Address> started,
+            Map<Address, Retirement> retired) {
+        Stops {
+            begun = Map.copyOf(begun);
+            ended = List.copyOf(ended);
+            started = List.copyOf(started);
+            retired = Map.copyOf(retired);
+        }
+    }
 
     enum Kind {
         ORDINARY,
@@ -142,12 +148,14 @@ record PastRun(
                 .filter(step -> step.effects().starts().isPresent()
                         || step.action().as(Action.SetAside.class).isPresent())
                 .flatMap(step -> step.effects().host().stream())
-                .collect(Collectors.toSet());
+                .distinct()
+                .toList();
         var started = plan.steps().stream()
                 .limit(run.begun())
                 .filter(step -> step.effects().starts().isPresent())
                 .flatMap(step -> step.effects().host().stream())
-                .collect(Collectors.toSet());
+                .distinct()
+                .toList();
         return new Stops(begun, ended, started, findRetired(run, at));
     }
 

@@ -22,6 +22,7 @@ import dev.quorate.core.observe.HistoryChecker;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
@@ -109,6 +110,16 @@ public final class RevisionTracker {
         this.lineages = lineages;
         this.clock = clock;
         startedAt = clock.now();
+    }
+
+    /// Reads the cluster's past, so that no question and no poll waits for that. It takes long once, for a record
+    /// whose runs have no summaries. Whoever needs a past that cannot be read reports that later.
+    public void preload(ClusterName cluster) {
+        try {
+            var _ = lineages.readPastRuns(cluster);
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("the runs of {} cannot be read: {}", cluster, e.getMessage());
+        }
     }
 
     /// Returns the cluster's lineage with its open break, for those who have no observation.
@@ -374,7 +385,7 @@ public final class RevisionTracker {
         var runs = lineages.readPastRuns(cluster.name());
         var trail = marks.readTrail(cluster.name());
         var lineage = deletions.addNotes(
-                LineageReader.derive(runs, cluster.id(), marks.readReturn(cluster.name()), trail), cluster.name());
+                lineages.read(cluster, runs, marks.readReturn(cluster.name()), trail), cluster.name());
         var replacement = findLast(runs, PastRun::replacesHistory);
         var stored = marks.readBreak(cluster.name());
         var lastBreak = stored.flatMap(MarkText::toLostHistory);

@@ -15,7 +15,6 @@ import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Which ids belong to a cluster, and which of them came later.
@@ -24,7 +23,7 @@ final class LineageReaderTest {
     private static final ClusterId RESTORED = new ClusterId(0xb);
     private static final ClusterId BY_HAND = new ClusterId(0xc);
     private static final List<Address> HOSTS = List.of(Scene.address(1));
-    private static final PastRun.Stops NO_STOPS = new PastRun.Stops(Map.of(), Set.of(), Set.of(), Map.of());
+    private static final PastRun.Stops NO_STOPS = new PastRun.Stops(Map.of(), List.of(), List.of(), Map.of());
 
     private static PastRun done(Kind kind, ClusterId id) {
         return new PastRun(

@@ -4,6 +4,7 @@ import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
@@ -14,6 +15,8 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.port.store.Store;
+import dev.quorate.core.recording.RetentionClock;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.core.watch.QuietPeriods;
@@ -35,6 +38,7 @@ import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -64,7 +68,7 @@ final class Bot {
 
     private final Configuration configuration;
     private final OpenStore store;
-    private final Clock clock;
+    private final RetentionClock clock;
     private final Engine engine;
     private final ClusterConnector clusterConnector;
     private final WebServer web;
@@ -81,7 +85,7 @@ final class Bot {
             Configuration configuration,
             OpenStore store,
             ClusterConnector clusterConnector,
-            Clock clock,
+            Clock systemClock,
             WebServer web,
             ReloadTracker reloads) {
         this.web = web;
@@ -89,11 +93,12 @@ final class Bot {
         this.configuration = configuration;
         this.store = store;
         this.clusterConnector = clusterConnector;
-        this.clock = clock;
         closeOnStop(store.auditRecord());
         takeover = closeOnStop(new AuditRecordTakeover(
                 store.auditRecord(), StoreRollbackCheck.bookmarkFor(configuration.store()), reloads));
         var kept = store.store();
+        clock = new RetentionClock(
+                systemClock, store.auditRecord(), findLastSighting(kept).orElseGet(systemClock::now));
         var clusters =
                 configuration.clusters().stream().map(this::connectCluster).toList();
         var parts = new EngineParts(
@@ -121,6 +126,14 @@ final class Bot {
                 kept, configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
         services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine);
         services.forEach(this::closeOnStop);
+    }
+
+    /// A store without a retention clock still shows when its bot last ran.
+    private Optional<Instant> findLastSighting(Store kept) {
+        return configuration.inventories().stream()
+                .flatMap(cluster -> kept.revisions().last(cluster.name()).stream())
+                .map(Sighting::at)
+                .max(Instant::compareTo);
     }
 
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
@@ -157,6 +170,9 @@ final class Bot {
         var forgeries = new ForgeryMonitor(store.auditRecord(), engine::announce, clock);
         runWhileLeading(TICK_INTERVAL, "forged deliveries", forgeries::checkForgedMessages);
         runWhileLeading(HOUSEKEEPING_INTERVAL, "forged events", forgeries::checkForgedEvents);
+        runWhileLeading(HOUSEKEEPING_INTERVAL, "old events", forgeries::checkOldEvents);
+        clock.save();
+        runWhileLeading(HOUSEKEEPING_INTERVAL, "retention clock", clock::save);
         if (store.lease().isPresent()) {
             runWhileLeading(POLL_INTERVAL, "what others kept", engine::handleStoredMessages);
             consoles.forEach(console -> runWhileLeading(

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.store.RecordScrubber;
 import dev.quorate.store.SqlAuditRecord;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +41,16 @@ final class ForgeryMonitor {
                         found,
                         "I do not trust that event, and run no plan until it is removed. `quorate record"
                                 + " verify` names it. Check who can write to the database."));
+    }
+
+    /// A mismatch is found only once, so it is always posted.
+    void checkOldEvents() {
+        new RecordScrubber(audit).verifyNextPart().ifPresent(found -> {
+            LOG.error("the record does not match its hashes: {}", found);
+            postToRooms.accept("My audit record was changed or damaged. " + found
+                    + " I do not trust that event, and will not start again with this record. Keep it as evidence,"
+                    + " check who can write to the database, and restore an intact backup.");
+        });
     }
 
     private synchronized void reportForgery(String found, String advice) {

@@ -5,6 +5,7 @@ import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.store.LeaderLease;
 import dev.quorate.store.PostgresqlAuditRecord;
+import dev.quorate.store.RecordScrubber;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.StoreBackup;
@@ -14,7 +15,6 @@ import dev.quorate.store.file.RevisionFiles;
 import dev.quorate.store.file.SharedSigningKey;
 import dev.quorate.store.file.SpoolFolder;
 import dev.quorate.store.file.StoreDisk;
-import dev.quorate.store.table.RecordVerification;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -82,10 +82,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
 
     /// Describes the first mismatch between the record and its hashes, or returns empty if there is none.
     public Optional<String> findHashMismatch() {
-        return switch (auditRecord.verify(Optional.empty())) {
-            case RecordVerification.Intact _ -> Optional.empty();
-            case RecordVerification.Broken(var first) -> Optional.of(first);
-        };
+        return new RecordScrubber(auditRecord).verifyAtStart();
     }
 
     /// Whether the bot may still act on clusters and hosts.

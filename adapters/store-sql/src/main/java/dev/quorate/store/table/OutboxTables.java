@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /// The tables of outbox entries and metadata and every statement on them, in the SQL that SQLite and PostgreSQL
 /// share.
 public final class OutboxTables {
+    /// The name under which summaries share the table `memo`. No chat has it.
+    public static final String SUMMARY_OWNER = "summary";
+
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTables.class);
 
     /// Entry numbers count milliseconds from here. People see them, and a late start keeps them short.
@@ -193,7 +196,7 @@ public final class OutboxTables {
 
     private record MetadataRow(String word, String mac) {}
 
-    /// Signs all existing entries and metadata as they are.
+    /// Signs all existing entries and metadata as they are. Summaries are made again instead, from verified events.
     void signAll() {
         database.useTransaction(transaction -> {
             var entries =
@@ -207,7 +210,7 @@ public final class OutboxTables {
                 entries.execute();
             }
             transaction
-                    .createQuery("select chat, name, word from memo")
+                    .select("select chat, name, word from memo where chat <> ?", SUMMARY_OWNER)
                     .map((row, _) -> List.of(row.getString("chat"), row.getString("name"), row.getString("word")))
                     .list()
                     .forEach(stored -> saveMetadata(transaction, stored.get(0), stored.get(1), stored.get(2)));

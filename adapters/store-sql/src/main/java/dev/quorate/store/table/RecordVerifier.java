@@ -8,15 +8,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Verifies the whole record once, page by page. Reading and hashing each take half the time, so the next page is read
-/// while the current one is hashed. Speed matters, because everybody waits for this at the bot's start.
+/// Verifies the record page by page. Reading and hashing each take half the time, so the next page is read while the
+/// current one is hashed.
 public record RecordVerifier(SealTable seals, RowSigner signatures, Optional<AuditCheckpoint> witness) {
-    public RecordVerification run() {
-        var end = AuditCheckpoint.EMPTY;
+    /// Verifies the events after the position `from`, until the page that has the position `to`.
+    public RecordVerification verifyEvents(long from, long to) {
+        var end = seals.findCheckpointUpTo(from);
         try (var ahead = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var page = seals.readLinksAfter(0); !page.isEmpty(); ) {
+            for (var page = seals.readLinksAfter(end.position()); !page.isEmpty(); ) {
                 var last = page.getLast().checkpoint();
-                var next = ahead.submit(() -> seals.readLinksAfter(last.position()));
+                var next = ahead.submit(
+                        () -> last.position() < to ? seals.readLinksAfter(last.position()) : List.<HashChainLink>of());
                 var broken = findMismatch(end, page);
                 if (broken.isPresent()) {
                     return new RecordVerification.Broken(broken.get());
@@ -24,6 +26,15 @@ public record RecordVerifier(SealTable seals, RowSigner signatures, Optional<Aud
                 end = last;
                 page = awaitPage(next);
             }
+        }
+        return new RecordVerification.Intact(end);
+    }
+
+    /// Verifies the events after this position, and the order of all. If any is missing, it verifies all to name it.
+    public RecordVerification verifyAfter(long position) {
+        var events = verifyEvents(position > 0 && seals.hasEveryPosition() ? position : 0, Long.MAX_VALUE);
+        if (!(events instanceof RecordVerification.Intact(var end))) {
+            return events;
         }
         var unsealed = seals.findUnsealed();
         if (unsealed.isPresent()) {

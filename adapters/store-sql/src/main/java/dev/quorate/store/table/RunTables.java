@@ -14,6 +14,8 @@ import dev.quorate.store.json.EventCodec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -32,6 +34,10 @@ public final class RunTables {
     private final RowSigner signatures;
     private final LongSupplier lastDelivery;
     private final EventCodec codec = new EventCodec();
+    private final Map<ClusterName, Listing> lastListings = new ConcurrentHashMap<>();
+
+    /// - `newest`: the last row of the table before `runs` were read, if it had any
+    private record Listing(List<RunId> newest, List<RunId> runs) {}
 
     /// - `lastDelivery`: supplies the number of the latest started delivery
     public RunTables(Jdbi database, OutboxTables outboxEntries, RowSigner signatures, LongSupplier lastDelivery) {
@@ -157,9 +163,26 @@ public final class RunTables {
         return queryIds("select id from run r where " + IS_RUN + " order by number desc");
     }
 
+    /// Each poll of the watch asks, so the whole table is read only after this cluster has got a new run.
     public List<RunId> listRuns(ClusterName cluster) {
-        return queryIds(
-                "select id from run r where cluster = ? and " + IS_RUN + " order by number desc", cluster.value());
+        var newest = queryIds("select id from run order by number desc limit 1");
+        var last = lastListings.get(cluster);
+        var runs = last != null && (last.newest().equals(newest) || hasOnlyOthersAfter(last.newest(), cluster))
+                ? last.runs()
+                : List.copyOf(queryIds(
+                        "select id from run r where cluster = ? and " + IS_RUN + " order by number desc",
+                        cluster.value()));
+        lastListings.put(cluster, new Listing(newest, runs));
+        return runs;
+    }
+
+    /// False also if the row is gone, as after a failover to a database that lags.
+    private boolean hasOnlyOthersAfter(List<RunId> row, ClusterName cluster) {
+        var query = "select id from run where number >= (select number from run where id = ?)"
+                + " and (id = ? or cluster = ?)";
+        return row.stream()
+                .anyMatch(id ->
+                        queryIds(query, id.value(), id.value(), cluster.value()).equals(row));
     }
 
     public List<RunId> findRunsByDigest(String digest) {

@@ -52,6 +52,23 @@ public record SealTable(Jdbi database, RowSigner signatures) {
         return new AuditCheckpoint(last.position(), last.head());
     }
 
+    /// Returns the last event up to this position.
+    AuditCheckpoint findCheckpointUpTo(long position) {
+        var query = "select position, head from seal where position <= ? order by position desc limit 1";
+        return database.withHandle(handle -> handle.select(query, position)
+                .map((row, _) -> new AuditCheckpoint(row.getLong("position"), row.getString("head")))
+                .findOne()
+                .orElse(AuditCheckpoint.EMPTY));
+    }
+
+    /// Whether there are as many seals and as many events as the last position says.
+    boolean hasEveryPosition() {
+        var query = "select (select count(*) from seal) = last and (select count(*) from run_event) = last"
+                + " from (select coalesce(max(position), 0) as last from seal) s";
+        return database.withHandle(
+                handle -> handle.select(query).mapTo(Boolean.class).one());
+    }
+
     public static boolean contains(Handle handle, AuditCheckpoint event) {
         return event.position() == 0
                 || handle.select("select head from seal where position = ?", event.position())

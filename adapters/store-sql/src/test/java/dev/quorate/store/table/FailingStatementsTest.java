@@ -106,7 +106,8 @@ final class FailingStatementsTest {
         var outboxEntries = new OutboxTables(jdbi, RowSigner.none());
         var kept = new RunTables(jdbi, outboxEntries, RowSigner.none(), () -> 0).readEntries(RUN);
         assertThat(outboxEntries.listWaiting("slack", 0, 100)).hasSize(kept.size());
-        assertThat(new RecordVerifier(new SealTable(jdbi, RowSigner.none()), RowSigner.none(), Optional.empty()).run())
+        assertThat(new RecordVerifier(new SealTable(jdbi, RowSigner.none()), RowSigner.none(), Optional.empty())
+                        .verifyAfter(0))
                 .isInstanceOfSatisfying(
                         RecordVerification.Intact.class,
                         intact -> assertThat(intact.last().position()).isEqualTo(kept.size()));

@@ -71,7 +71,7 @@ final class FullDiskTest {
         assertThat(new OutboxTables(database, RowSigner.none()).listWaiting("slack", 0, 1000))
                 .hasSize(events - 1);
         assertThat(new RecordVerifier(new SealTable(database, RowSigner.none()), RowSigner.none(), Optional.empty())
-                        .run())
+                        .verifyAfter(0))
                 .isInstanceOfSatisfying(
                         RecordVerification.Intact.class,
                         intact -> assertThat(intact.last().position()).isEqualTo(events));

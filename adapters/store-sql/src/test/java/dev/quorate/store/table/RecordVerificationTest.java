@@ -79,7 +79,8 @@ final class RecordVerificationTest {
                         .as("%s, round %d", change, round)
                         .isInstanceOf(RecordVerification.Broken.class);
             }
-            assertThat(new RecordVerifier(new SealTable(database, RowSigner.none()), RowSigner.none(), witness).run())
+            assertThat(new RecordVerifier(new SealTable(database, RowSigner.none()), RowSigner.none(), witness)
+                            .verifyAfter(0))
                     .isInstanceOf(RecordVerification.Intact.class);
         }
     }
@@ -92,7 +93,8 @@ final class RecordVerificationTest {
         connection.setAutoCommit(false);
         try {
             change.on(database);
-            return new RecordVerifier(new SealTable(database, RowSigner.none()), RowSigner.none(), witness).run();
+            return new RecordVerifier(new SealTable(database, RowSigner.none()), RowSigner.none(), witness)
+                    .verifyAfter(0);
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);

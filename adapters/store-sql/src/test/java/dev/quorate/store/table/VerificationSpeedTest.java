@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Measures `quorate record verify` and each start of a bot: opening a large record and checking its hashes.
+/// Measures `quorate record verify` and the first start of a bot: opening a large record and checking its hashes.
 @Tag("long")
 @Tag("benchmarks")
 final class VerificationSpeedTest {

@@ -7,6 +7,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// The durable record. When `append` returns, the event survives a power cut. When it throws, nothing that depends on
 /// the event may be done.
@@ -39,6 +40,15 @@ public interface AuditRecord {
 
     /// The runs whose last event is not Closed, oldest first.
     List<RunId> openRuns();
+
+    /// Returns what `saveSummary` has stored under this name. Empty also if no bot has written it, or if it does not
+    /// have this type, so the caller must be able to do without it.
+    default <T> Optional<T> readSummary(String name, Class<T> type) {
+        return Optional.empty();
+    }
+
+    /// Stores a record of values beside the events, if the store can be written. It replaces the last of its name.
+    default <T> void saveSummary(String name, Class<T> type, T summary) {}
 
     /// The store cannot be written or read, or its content is invalid.
     final class StoreException extends RuntimeException {

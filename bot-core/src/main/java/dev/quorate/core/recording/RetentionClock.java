@@ -1,0 +1,100 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.store.AuditRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// A clock whose `retentionTime` follows the bot's uptime, so that a wrong wall clock deletes nothing.
+///
+/// Once in each day of uptime, it catches up by the lead that the wall clock had during all of that day. So it
+/// learns of downtime and of a corrected clock within two days. It is stored, because a bot may start while the
+/// wall clock is wrong.
+public final class RetentionClock implements Clock {
+    private static final String SUMMARY = "retention-clock";
+    private static final Duration CATCH_UP_INTERVAL = Duration.ofDays(1);
+
+    /// - `observed`: the uptime since it last caught up
+    /// - `leastLead`: how far the wall clock was at least ahead of `time` meanwhile
+    record State(Instant time, Duration observed, Duration leastLead) {
+        static State startingAt(Instant time, Instant wallTime) {
+            return new State(time, Duration.ZERO, Duration.between(time, wallTime));
+        }
+
+        State after(Duration uptime, Instant wallTime) {
+            var next = time.plus(uptime);
+            var lead = Collections.min(List.of(leastLead, Duration.between(next, wallTime)));
+            return observed.plus(uptime).compareTo(CATCH_UP_INTERVAL) < 0
+                    ? new State(next, observed.plus(uptime), lead)
+                    : startingAt(next.plus(lead), wallTime);
+        }
+    }
+
+    private final Clock clock;
+    private final AuditRecord audit;
+    private State state;
+    private Duration advancedAt;
+
+    /// `lastKnown` is where it begins if the store has no state of it.
+    public RetentionClock(Clock clock, AuditRecord audit, Instant lastKnown) {
+        this.clock = clock;
+        this.audit = audit;
+        advancedAt = clock.elapsed();
+        state = audit.readSummary(SUMMARY, State.class).orElseGet(() -> State.startingAt(lastKnown, clock.now()));
+    }
+
+    @Override
+    public Instant retentionTime() {
+        return Collections.min(List.of(advance().time(), clock.now()));
+    }
+
+    /// Call it at the start, and then about once a minute.
+    public void save() {
+        audit.saveSummary(SUMMARY, State.class, advance());
+    }
+
+    private synchronized State advance() {
+        var elapsed = clock.elapsed();
+        state = state.after(elapsed.minus(advancedAt), clock.now());
+        advancedAt = elapsed;
+        return state;
+    }
+
+    @Override
+    public Instant now() {
+        return clock.now();
+    }
+
+    @Override
+    public Duration elapsed() {
+        return clock.elapsed();
+    }
+
+    @Override
+    public String bootId() {
+        return clock.bootId();
+    }
+
+    @Override
+    public <T> Measured<T> measureStall(Supplier<T> wait) {
+        return clock.measureStall(wait);
+    }
+
+    @Override
+    public Duration recentStall() {
+        return clock.recentStall();
+    }
+
+    @Override
+    public boolean isRealTime() {
+        return clock.isRealTime();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        clock.pause(time);
+    }
+}
