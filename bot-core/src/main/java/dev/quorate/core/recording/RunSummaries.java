@@ -98,6 +98,9 @@ final class RunSummaries {
                 .filter(Objects::nonNull)
                 .toList();
         audit.saveSummary(nameOf(page), Page.class, new Page(VERSION, summaries));
+        if (summaries.size() == RUNS_PER_PAGE) {
+            LOG.info("summarized the runs of {} from {} to {}", cluster, runs.getLast(), runs.getFirst());
+        }
     }
 
     private String nameOf(int page) {

@@ -11,7 +11,7 @@ public final class ProcessHealth {
 
     /// Far longer than any call to the store may take.
     private static final Duration LIVENESS_TIMEOUT = Duration.ofMinutes(2);
-    /// A start verifies the whole audit record first.
+    /// The first start with a store verifies its whole audit record, and summarizes its runs.
     private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
 
     private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(30);

@@ -46,12 +46,15 @@ record IncidentIndex(IncidentRecord incidents, UnaryOperator<String> secretMask,
     }
 
     /// Goes through `ids` until it has `maxRows` that match, or the time is over.
+    @SuppressWarnings("ThreadPriorityCheck")
     SearchResult find(List<IncidentId> ids, Viewer viewer, SearchQuery search, int maxRows) {
         var deadline = clock.elapsed().plus(READ_TIME_LIMIT);
         var found = new ArrayList<IncidentRow>();
         var unreadable = false;
         var at = 0;
         for (; at < ids.size() && clock.elapsed().compareTo(deadline) <= 0; at++) {
+            // A virtual thread keeps its core until it yields, and votes need the same cores.
+            Thread.yield();
             try {
                 var row = read(ids.get(at), viewer).map(this::toRow).filter(one -> search.matches(one.searchText()));
                 if (row.isPresent() && found.size() == maxRows) {

@@ -107,11 +107,14 @@ final class RunIndex {
         return new SearchResult(found, ids.size() - at, unreadable);
     }
 
+    @SuppressWarnings("ThreadPriorityCheck")
     private Optional<RunRow> loadRun(RunId id) {
         var known = finishedRuns.get(id);
         if (known != null) {
             return Optional.of(known);
         }
+        // A virtual thread keeps its core until it yields, and votes need the same cores.
+        Thread.yield();
         var run = readEntries(id).map(this::summarize);
         run.filter(read -> read.state().isOver() && finishedRuns.size() < MAX_CACHED_RUNS)
                 .ifPresent(read -> finishedRuns.put(id, read));

@@ -360,9 +360,11 @@ public final class WebSite {
         return AuditRecordPage.toCsv(index, viewer, call)
                 .map(table -> downloadReply("record.csv", "text/csv", table))
                 .orElseGet(() -> messageReply(
-                        503,
-                        "The export is not ready yet",
-                        "I have not read the whole audit record yet. Reload this page, or export only one cluster."));
+                                503,
+                                "The export is not ready yet",
+                                "I have not read the whole audit record yet. This page reloads until the download"
+                                        + " begins.")
+                        .withHeader("Refresh", "1"));
     }
 
     private PageFrame frameFor(String title, Viewer viewer) {
