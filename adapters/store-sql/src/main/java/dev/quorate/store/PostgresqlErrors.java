@@ -12,6 +12,8 @@ final class PostgresqlErrors {
     /// The first two characters of an SQLSTATE are its class.
     private static final int STATE_CLASS_LENGTH = 2;
 
+    private static final String DISK_FULL = "53100";
+
     private PostgresqlErrors() {}
 
     /// Wraps an external failure in a StoreException. Returns an exception from a bug of ours unchanged.
@@ -32,17 +34,20 @@ final class PostgresqlErrors {
         }
     }
 
-    /// Returns whether the database clearly refused and is otherwise healthy. After any other error, the outcome of a
+    /// Returns whether the database clearly refused, and still answers. After any other error, the outcome of a
     /// change and the database's availability are unknown.
     static boolean isDefiniteRejection(Exception fault) {
         var state = findSqlState(fault).orElse("");
-        return fault instanceof StoreException || state.startsWith("22") || state.startsWith("23");
+        return fault instanceof StoreException
+                || state.startsWith("22")
+                || state.startsWith("23")
+                || state.equals(DISK_FULL);
     }
 
     private static String describeState(String state) {
         return switch (state) {
             case "3D000" -> " cannot be opened: there is no database of that name; create it first";
-            case "53100" -> " cannot be written: the disk of the server is full";
+            case DISK_FULL -> " cannot be written: the disk of the server is full";
             case "53300" -> " cannot be opened: the server has no connection left";
             case "42501" -> " cannot be used: the user lacks a privilege; let it own the database";
             case "42703", "42P01" ->

@@ -14,6 +14,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.store.file.RecordBookmark;
 import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.table.DeliveryTable;
+import dev.quorate.store.table.MetadataExpiry;
 import dev.quorate.store.table.OutboxBacklog;
 import dev.quorate.store.table.OutboxTables;
 import dev.quorate.store.table.RecordVerification;
@@ -239,6 +240,15 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
     public OutboxBacklog countUndelivered(String chat) {
         return query(() -> outboxTables.countUndelivered(chat));
+    }
+
+    /// Deletes the old deliveries, and the old metadata of these chats.
+    public void deleteExpired(List<String> chats, Instant now) {
+        write(returningTrue(() -> {
+            deliveries.deleteExpired(now);
+            var open = runs.listOpenRuns();
+            chats.forEach(chat -> new MetadataExpiry(database).deleteExpired(chat, open, now));
+        }));
     }
 
     public Inbox inbox() {

@@ -10,6 +10,7 @@ import dev.quorate.store.table.RowSigner;
 import dev.quorate.store.table.SigningTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -107,15 +108,20 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         }
     }
 
+    /// Writes nothing from now on, as after a failure of the disk.
+    public void refuseWrites(String reason) {
+        failure.complete(reason);
+    }
+
     private <T> T writeUnlessFailed(Supplier<T> change) {
         if (failure.isDone()) {
-            throw new StoreException(failure.join() + "; nothing is written until the bot is restarted");
+            throw new StoreException(failure.join());
         }
         try {
             return change.get();
         } catch (RuntimeException e) {
             if (SqliteErrors.isDiskFailure(e)) {
-                failure.complete(String.valueOf(SqliteErrors.translate(file, e).getMessage()));
+                refuseWrites(String.valueOf(SqliteErrors.translate(file, e).getMessage()));
             }
             throw e;
         }
@@ -140,7 +146,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
 
     @Override
     boolean isWritable() {
-        return writerLock.isPresent();
+        return writerLock.isPresent() && !pool.isClosed();
     }
 
     @Override
@@ -152,9 +158,19 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         return query(() -> database.withHandle(_ -> writeUnlessFailed(change)));
     }
 
+    /// Waits for the only connection. The pool would abort one that is in use, and SQLite's driver then leaves it open.
+    private void closePool() {
+        try (var pooled = pool.getConnection();
+                var _ = pooled.unwrap(Connection.class)) {
+            pool.close();
+        } catch (SQLException _) {
+            pool.close();
+        }
+    }
+
     @Override
     public void close() {
-        pool.close();
+        closePool();
         writerLock.ifPresent(lock -> {
             try {
                 lock.close();

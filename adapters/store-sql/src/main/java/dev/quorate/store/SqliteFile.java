@@ -21,12 +21,17 @@ public final class SqliteFile {
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POOL_WAIT = Duration.ofSeconds(10);
 
+    private static final long LIBRARY_BYTES = 1_500_000;
+
     private SqliteFile() {}
 
     public static DataSource openForWriting(Path file) throws IOException {
         var libraryFolder = nativeLibraryFolder(file);
         PrivateFiles.makeDirectory(libraryFolder);
-        deleteOldLibraries(libraryFolder);
+        // The copy in use stays, and so holds its space for the next start.
+        if (!libraryFolder.toString().equals(System.getProperty("org.sqlite.tmpdir"))) {
+            deleteOldLibraries(libraryFolder);
+        }
         setLibraryFolder(libraryFolder);
         var config = new SQLiteConfig();
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
@@ -110,7 +115,9 @@ public final class SqliteFile {
     /// property once, on loading. Only the bot creates the directory: a reader may be root, and the bot could not
     /// use root's directory.
     private static void setLibraryFolder(Path libraryFolder) {
-        if (System.getProperty("org.sqlite.tmpdir") == null && Files.isWritable(libraryFolder)) {
+        if (System.getProperty("org.sqlite.tmpdir") == null
+                && Files.isWritable(libraryFolder)
+                && libraryFolder.toFile().getUsableSpace() >= LIBRARY_BYTES) {
             System.setProperty("org.sqlite.tmpdir", libraryFolder.toString());
         }
     }

@@ -43,7 +43,7 @@ final class FailedSyncTest {
                     }))
                     .isInstanceOf(StoreException.class);
             assertThat(second.join(Await.DEADLINE)).isTrue();
-            assertThat(refusal.get()).endsWith("nothing is written until the bot is restarted");
+            assertThat(refusal.get()).endsWith("the disk reports an error");
             assertThat(journal.entries(RUN)).hasSize(1);
         }
     }

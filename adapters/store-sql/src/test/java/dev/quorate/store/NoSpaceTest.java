@@ -41,8 +41,7 @@ final class NoSpaceTest {
             var acknowledged = acknowledged(file, blocks);
             assertThat(acknowledged.count()).isGreaterThan(before);
             var why = "the store " + file + " cannot be read or written: the disk reports an error";
-            assertThat(acknowledged.words())
-                    .containsExactly(why, why + "; nothing is written until the bot is restarted", why);
+            assertThat(acknowledged.words()).containsExactly(why, why, why);
             try (var journal = SqliteAuditRecord.open(file)) {
                 var found = journal.entries(RUN);
                 assertThat((long) found.size()).isBetween(acknowledged.count(), acknowledged.count() + 1);

@@ -19,7 +19,7 @@ public record KeyPattern(String key, boolean isPrefix) {
 
     /// Besides unusual bytes, these are the starts of links, and the period that may end a sentence.
     private static final Pattern UNSAFE_BYTE =
-            Pattern.compile("(?is)[^\\w./:=+-]|^-|:(?=//)|(?<=mailto):|(?<=www)\\.|\\.\\z");
+            Pattern.compile("(?is)[^\\w./:=+-]|^-|:(?=//)|(?<=mailto):|(?<=www|discord|discordapp)\\.|\\.\\z");
 
     /// Empty if the word is empty.
     public static Optional<KeyPattern> parse(String word) {

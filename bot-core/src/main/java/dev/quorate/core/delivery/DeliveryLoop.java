@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.delivery.channel.DeliveryContext;
-import dev.quorate.core.delivery.channel.UnstoredIncidentSender;
+import dev.quorate.core.delivery.channel.UnstoredSender;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatLimits;
@@ -10,6 +10,8 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
@@ -34,8 +36,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final DeliveryContext<M> context;
-    private final OutboxDispatcher<M> dispatcher;
-    private final Map<String, UnstoredIncidentSender<M>> unstored = new ConcurrentHashMap<>();
+    private final Map<String, UnstoredSender<M>> unstored = new ConcurrentHashMap<>();
     private final ChatDialect dialect;
     private final Clock clock;
     private final Clock monotonicClock;
@@ -66,11 +67,31 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 dialect,
                 ChatLimits.SharedLimiters.of(dialect.limits()),
                 upload -> startThread(dialect.chat() + "-upload", upload));
-        dispatcher = new OutboxDispatcher<>(context, sender -> startSender(sender::sendNext));
     }
 
     public void start() {
         startThread(dialect.chat() + "-dispatcher", this::dispatchLoop);
+    }
+
+    /// Forgets what the senders hold, and reads the outbox as after a start.
+    void restart() {
+        stopThreads();
+        unstored.clear();
+        synchronized (senderWakeUps) {
+            senderWakeUps.clear();
+        }
+        start();
+    }
+
+    /// Stores the notices for their sender, or sends them without the store. Returns immediately.
+    void send(Place place, List<? extends Notice> notices) {
+        try {
+            var outgoing = notices.stream().map(notice -> new Outbox.Outgoing(place, notice));
+            context.outbox().put(clock.now(), outgoing.toList());
+            wakeUp();
+        } catch (AuditRecord.StoreException _) {
+            notices.forEach(notice -> sendWithoutStore(place, notice));
+        }
     }
 
     /// Signals that the outbox has new entries. Returns immediately.
@@ -79,13 +100,13 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     /// Needs neither the store nor a `start`. Returns immediately.
-    void sendWithoutStore(Place place, Notice.Incident incident) {
+    void sendWithoutStore(Place place, Notice notice) {
         unstored.computeIfAbsent(place.channel(), channel -> {
-                    var sender = new UnstoredIncidentSender<>(channel, context);
+                    var sender = new UnstoredSender<>(channel, context);
                     startSender(sender::sendNext);
                     return sender;
                 })
-                .add(place, incident);
+                .add(place, notice);
         wakeAll();
     }
 
@@ -93,9 +114,21 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        stopThreads();
+    }
+
+    /// A library may swallow an interrupt, so each thread also asks whether it is still wanted.
+    private boolean isRunning() {
+        synchronized (threads) {
+            return threads.contains(Thread.currentThread());
+        }
+    }
+
+    private void stopThreads() {
         List<Thread> running;
         synchronized (threads) {
             running = List.copyOf(threads);
+            threads.clear();
         }
         running.forEach(Thread::interrupt);
         var deadline = System.nanoTime() + NetworkDeadline.of(CLOSE_TIMEOUT).toNanos();
@@ -127,8 +160,15 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     private void dispatchLoop() {
+        var dispatcher = new OutboxDispatcher<>(context, sender -> {
+            synchronized (threads) {
+                if (isRunning()) {
+                    startSender(sender::sendNext);
+                }
+            }
+        });
         var isOpen = false;
-        while (!closed) {
+        while (isRunning()) {
             try {
                 if (!isOpen) {
                     dispatcher.dispatchBacklog();
@@ -150,7 +190,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         try {
             clock.pause(ERROR_PAUSE);
         } catch (InterruptedException _) {
-            closed = true;
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -161,7 +201,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     private void sendLoop(Supplier<Instant> sendNext, Semaphore wakeUp) {
-        while (!closed) {
+        while (isRunning()) {
             try {
                 var next = sendNext.get();
                 if (next.isAfter(monotonicClock.now())) {

@@ -6,8 +6,6 @@ import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
@@ -16,8 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Looks up the plans that a chat has shown, to handle presses of their buttons.
-public record PostedCards(
-        Store store, ChatDialect dialect, Function<RunProgress, Url> via, Runnable collect, Clock clock) {
+public record PostedCards(Store store, ChatDialect dialect, Function<RunProgress, Url> via, DeliveryLoop<?> delivery) {
     public Optional<Card> findCard(String digest) {
         return MessageIndex.of(store.outbox(), dialect.chat())
                 .findRun(digest)
@@ -36,13 +33,10 @@ public record PostedCards(
     }
 
     public void replyPrivately(Place place, List<String> texts) {
-        store.outbox()
-                .put(
-                        clock.now(),
-                        texts.stream()
-                                .map(text ->
-                                        new Outbox.Outgoing(place, new Notice.Answered(text, Notice.Audience.ASKER)))
-                                .toList());
-        collect.run();
+        delivery.send(
+                place,
+                texts.stream()
+                        .map(text -> new Notice.Answered(text, Notice.Audience.ASKER))
+                        .toList());
     }
 }

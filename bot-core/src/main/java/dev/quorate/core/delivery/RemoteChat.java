@@ -54,7 +54,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         index = MessageIndex.of(bot.store().outbox(), dialect.chat());
         deliveryLoop = new DeliveryLoop<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
         planChecker = new PostedPlanChecker<>(deliveryLoop.context(), bot.via(), deliveryLoop::wakeUp);
-        cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
+        cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop);
         interactionHandlers = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
     }
 
@@ -92,14 +92,19 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         return links.send(place, words, link);
     }
 
+    /// Reads the outbox anew, after entries were dropped that the senders hold in memory.
+    public final synchronized void restartDelivery() {
+        deliveryLoop.restart();
+    }
+
     @Override
     public final void wakeSender() {
         deliveryLoop.wakeUp();
     }
 
     @Override
-    public final void tellUnstored(Place place, Notice.Incident incident) {
-        deliveryLoop.sendWithoutStore(place, incident);
+    public final void tellUnstored(Place place, Notice notice) {
+        deliveryLoop.sendWithoutStore(place, notice);
     }
 
     @Override

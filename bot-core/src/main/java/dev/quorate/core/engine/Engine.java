@@ -20,6 +20,7 @@ import dev.quorate.core.intake.HintHandler;
 import dev.quorate.core.intake.InboxTracker;
 import dev.quorate.core.intake.IncidentLookup;
 import dev.quorate.core.intake.InquiryHandler;
+import dev.quorate.core.intake.MessageAnswerer;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.OtherChatAdvice;
 import dev.quorate.core.intake.PageLinkHandler;
@@ -50,6 +51,7 @@ import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.recording.AdviceMemory;
 import dev.quorate.core.recording.CheckpointSender;
@@ -61,6 +63,7 @@ import dev.quorate.core.recording.ReturnedKeysChecker;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.recording.StoreOutage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
@@ -83,6 +86,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -98,6 +103,7 @@ import org.slf4j.LoggerFactory;
 public final class Engine implements MessageHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
     private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ANSWER_GRACE = Duration.ofSeconds(5);
 
     private final Grammar grammar;
     private final Autocompleter autocompleter;
@@ -112,6 +118,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final CommandDispatcher dispatch;
     private final MessageThrottle throttle;
     private final InboxTracker inboxTracker;
+    private final MessageAnswerer answerer;
+    private final Store store;
     private final RunResumer runResumer;
     private final Watch watch;
     private final WatchSettings watchSettings;
@@ -120,6 +128,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final AtomicBoolean shuttingDown = new AtomicBoolean();
     /// True while the messages left over from before the start are being answered in order.
     private final AtomicBoolean answeringBacklog = new AtomicBoolean();
+    private final Set<Thread> answering = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
@@ -127,7 +136,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         this.watchSettings = watchSettings;
         clock = parts.clock();
         people = parts.people();
-        var store = parts.store();
+        store = parts.store();
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
         var readers = parts.clusters().stream().map(ClusterPorts::reader).toList();
@@ -263,6 +272,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new RunControlHandler(rooms, recorder, notifier, people, policy, approvers, otherChats, expiry, clock),
                 new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new AckHandler(people, rooms, notifier, watch));
+        answerer = new MessageAnswerer(inboxTracker, dispatch, notifier, store.outbox());
         runResumer = new RunResumer(rooms, recorder, votes, policy, parts.people(), notifier, expiry, clock);
     }
 
@@ -273,6 +283,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Sets the chats to answer through. Call it before `recover`, which posts messages.
     public void connect(List<ChatPort> chats) {
         notifier.connect(chats);
+    }
+
+    /// Continues with what the bot before a reload knew of a failing store. Call it before `recover`.
+    public void connect(StoreOutage outage) {
+        notifier.connect(outage);
     }
 
     /// Lets `page` give out links. Without this call it says that the page is off.
@@ -288,6 +303,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         watch.resumeIncidents();
         var left = new ArrayList<IncomingMessage>();
         runResumer.resumeAll(continuity, () -> {
+            answerer.applyHeldStops();
             left.addAll(inboxTracker.recoverUnfinished(
                     incoming -> dispatch.replayPolicy(incoming, continuity), dispatch::isMissedStop));
             left.stream().filter(dispatch::stopsRun).forEach(this::answer);
@@ -332,6 +348,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// back. Call it about once a second. A late call cannot allow a late approval, because each vote checks the
     /// time itself.
     public void runPeriodicTasks() {
+        if (notifier.outage().recheck(store.outbox()).isPresent()) {
+            return;
+        }
+        answerer.applyHeldStops();
         votes.closeExpiredPlans();
         votes.applyRecordedVotes();
         runResumer.resumeAbandoned();
@@ -350,19 +370,40 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var incoming = typed.withText(EtcdctlCall.maskPasswords(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
-            case MessageThrottle.Admitted _
-            when inboxTracker.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
-            case MessageThrottle.Admitted _ -> {}
+            case MessageThrottle.Admitted _ when notifier.outage().wasHandled(incoming) -> {}
+            case MessageThrottle.Admitted _ -> storeAndAnswer(incoming);
         }
     }
 
-    /// Answers messages that were stored but not started: another bot on the same store received them, or our store
-    /// failed as we were about to start. With several bots, call it several times a second.
+    private void storeAndAnswer(IncomingMessage incoming) {
+        try {
+            if (inboxTracker.storeIfNew(incoming)) {
+                threads.execute(() -> answer(incoming));
+            }
+        } catch (AuditRecord.StoreException e) {
+            // The chat may deliver it to the next bot.
+            if (shuttingDown.get() || !answerer.noteFailureIfOurs(e)) {
+                throw e;
+            }
+            threads.execute(() -> answerer.answerUnstored(incoming, e));
+        }
+    }
+
+    /// Tries the store, and tells every room once that it refuses writes, or takes them again. Call it every few
+    /// seconds.
+    public void checkStore() {
+        notifier.outage().check(store).ifPresent(text -> {
+            for (var room : rooms.allRooms()) {
+                notifier.tellUnstored(new Place(room, "announcement"), new Notice.Answered(text));
+            }
+        });
+    }
+
+    /// Answers messages that were stored but not started, because another bot on the same store received them.
+    /// With several bots, call it several times a second.
     public void handleStoredMessages() {
-        if (!answeringBacklog.get()) {
-            inboxTracker
-                    .takeUnclaimed(dispatch::replayPolicy)
-                    .forEach(incoming -> threads.execute(() -> answer(incoming)));
+        if (!answeringBacklog.get() && notifier.outage().recheck(store.outbox()).isEmpty()) {
+            inboxTracker.takeUnclaimed().forEach(incoming -> threads.execute(() -> answer(incoming)));
         }
     }
 
@@ -440,17 +481,22 @@ public final class Engine implements MessageHandler, AutoCloseable {
         recipients.forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)));
     }
 
-    /// Lets each run finish its current action and park. Returns false if one did not in time.
+    /// Lets each run finish its current action and park, and the answers in progress end. Returns false if a run did
+    /// not park in time.
     public boolean parkRunsForShutdown(Duration within) {
         shuttingDown.set(true);
         rooms.queues().forEach(RunQueue::stopPolls);
         var deadline = clock.elapsed().plus(within);
+        var answersUntil = clock.elapsed().plus(ANSWER_GRACE);
         try {
             for (var queue : rooms.queues()) {
                 var left = deadline.minus(clock.elapsed());
                 if (!queue.awaitIdle(left.isNegative() ? Duration.ZERO : left)) {
                     return false;
                 }
+            }
+            for (var thread : answering) {
+                var _ = thread.join(answersUntil.minus(clock.elapsed()));
             }
             return true;
         } catch (InterruptedException e) {
@@ -478,23 +524,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     private void answer(IncomingMessage incoming) {
+        answering.add(Thread.currentThread());
         try {
             if (shuttingDown.get()) {
                 deferUntilRestart(incoming);
-                return;
+            } else {
+                answerer.answerStored(incoming);
             }
-            if (inboxTracker.claim(incoming)) {
-                dispatch.answer(incoming);
-                inboxTracker.markDone(incoming);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (AuditRecord.StoreException e) {
-            LOG.error("the record failed while answering", e);
-            inboxTracker.markFailed(incoming);
-            var text = "My own database (not etcd's) failed while I answered this: " + e.getMessage()
-                    + ". Check its disk. Then ask `status` to see whether your command was recorded.";
-            notifier.reportFailure(incoming.place(), "", text);
+        } finally {
+            answering.remove(Thread.currentThread());
         }
     }
 

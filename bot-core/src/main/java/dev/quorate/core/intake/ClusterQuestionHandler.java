@@ -228,7 +228,8 @@ public record ClusterQuestionHandler(
                 : report.buttons();
         var evidence = report.findings().stream().flatMap(finding -> finding.evidence().stream());
         var times = Stream.concat(Stream.of(at), evidence.map(Clue::at)).toList();
-        splitByAudience(incoming, question, report.offering(buttons))
+        var rows = Stream.concat(report.rows().stream(), notifier.outage().summary().map(Report.Row::text).stream());
+        splitByAudience(incoming, question, report.withRows(rows.toList()).offering(buttons))
                 .forEach(notice -> notifier.tell(incoming.place(), notice, times));
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.Notifier;
@@ -62,16 +63,21 @@ public record CommandDispatcher(
 
     /// Parses the message, checks that its room and its sender may use the command, and passes it to its handler.
     /// Throws a StoreException if the audit record fails. It is then unknown how much was done.
-    public void answer(IncomingMessage incoming) throws InterruptedException {
+    ///
+    /// - `storeFailure`: why the store refuses writes, if it does
+    public void answer(IncomingMessage incoming, Optional<String> storeFailure) throws InterruptedException {
         try {
             var meant = guide.interpret(incoming);
             if (meant.isEmpty()) {
                 return;
             }
             var parsed = meant.get();
+            var unrecorded = storeFailure.filter(_ -> needsStore(parsed)).map(CommandDispatcher::refuseUnrecorded);
             var objection = filter.findRefusal(incoming, parsed).or(() -> refusalFor(incoming, parsed));
             if (objection.isPresent()) {
                 notifier.refuseToAsker(incoming, otherChats.addForCommand(objection.get(), incoming));
+            } else if (unrecorded.isPresent()) {
+                notifier.refuse(incoming, unrecorded.get());
             } else {
                 dispatch(incoming, parsed);
             }
@@ -85,6 +91,38 @@ public record CommandDispatcher(
                             + " started.";
             notifier.reportFailure(incoming.place(), "", text);
         }
+    }
+
+    boolean needsStore(IncomingMessage incoming) {
+        return needsStore(parse(incoming));
+    }
+
+    /// A `stop` is always tried, because it does no harm.
+    private static boolean needsStore(ParsedCommand parsed) {
+        return switch (parsed) {
+            case ParsedCommand.BotQuestion _,
+                    ParsedCommand.ClusterQuestion _,
+                    ParsedCommand.Inquiry _,
+                    ParsedCommand.MemberNeeded _,
+                    ParsedCommand.Unsure _,
+                    ParsedCommand.Objection _,
+                    ParsedCommand.Recheck _,
+                    ParsedCommand.NotUnderstood _ -> false;
+            case ParsedCommand.PlanRequest request -> !request.preview();
+            case ParsedCommand.RunControl control -> control.order() != ParsedCommand.RunAction.STOP;
+            case ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.Quiet _,
+                    ParsedCommand.Ack _ -> true;
+        };
+    }
+
+    private static Refusal refuseUnrecorded(String cause) {
+        return CommandRefusals.nothingDone(
+                RefusalCode.BOT_DISK_FULL,
+                "I cannot record this command, because " + cause + ".",
+                "Free space there, or repair that disk or database. Then say it again. Questions still work.");
     }
 
     /// Votes and commands to a run do their own account lookup. `stop` gets none, because it must be quick.

@@ -46,26 +46,19 @@ public final class InboxTracker {
         }
     }
 
-    /// Notes that the store failed during this message. Its sender has been notified.
+    /// Notes that this message has been answered, and that the store has refused to mark it as done.
     public void markFailed(IncomingMessage incoming) {
-        if (incoming.delivery().isPresent()) {
-            failedMessages.add(incoming);
-        }
+        failedMessages.add(incoming);
     }
 
-    /// Returns stored messages that no bot has started, whichever bot stored them. After a store failure, returns
-    /// only those that were not started and are not AT_ONCE_ONLY. The rest are closed, and the next startup does
-    /// not report them.
-    public synchronized List<IncomingMessage> takeUnclaimed(Function<IncomingMessage, ReplayPolicy> policy) {
-        var kept = new ArrayList<>(inbox.unclaimed());
-        for (var one : List.copyOf(failedMessages)) {
-            if (!kept.contains(one) || policy.apply(one) == ReplayPolicy.AT_ONCE_ONLY) {
-                inbox.markDone(one);
-                kept.remove(one);
-            }
+    /// Returns stored messages that no bot has started, whichever bot stored them. It first marks the failed ones as
+    /// done, so that the next startup does not report them.
+    public List<IncomingMessage> takeUnclaimed() {
+        for (var one : failedMessages) {
+            inbox.markDone(one);
             failedMessages.remove(one);
         }
-        return kept;
+        return inbox.unclaimed();
     }
 
     /// After a restart, reports interrupted messages and returns those that were stored but never started. It drops
@@ -79,7 +72,9 @@ public final class InboxTracker {
         for (var one : inbox.unfinished(clock.now())) {
             var incoming = one.incoming();
             var still = policy.apply(incoming);
-            if (one.begun() && isMissedStop.test(incoming)) {
+            if (notifier.outage().wasHandled(incoming)) {
+                inbox.markDone(incoming);
+            } else if (one.begun() && isMissedStop.test(incoming)) {
                 messagesToRetry.add(incoming);
                 back.add(incoming);
             } else if (one.begun()) {

@@ -142,8 +142,8 @@ public interface ChatPort {
         /// Signals that outbox entries are waiting. Returns immediately.
         void wakeSender();
 
-        /// Sends a message of the watch that the outbox could not take. Returns immediately. The message waits in
-        /// memory, so it ends with the process.
-        void tellUnstored(Place place, Notice.Incident incident);
+        /// Sends a notice that the outbox could not take. Returns immediately. The notice waits in memory, so it ends
+        /// with the process.
+        void tellUnstored(Place place, Notice notice);
     }
 }

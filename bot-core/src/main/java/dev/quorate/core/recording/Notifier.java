@@ -48,6 +48,7 @@ public final class Notifier {
     private final Clock clock;
     private final PodNameShortener shortener;
     private final List<ClusterReader> clusters;
+    private volatile StoreOutage outage = new StoreOutage();
 
     public Notifier(Outbox outbox, Clock clock, List<? extends ClusterReader> clusters) {
         this.clusters = List.copyOf(clusters);
@@ -58,6 +59,14 @@ public final class Notifier {
 
     public void connect(List<ChatPort> ports) {
         ports.forEach(port -> chats.put(port.chat(), port));
+    }
+
+    public void connect(StoreOutage known) {
+        outage = known;
+    }
+
+    public StoreOutage outage() {
+        return outage;
     }
 
     /// The chat whose accounts are of this kind.
@@ -102,7 +111,8 @@ public final class Notifier {
         var failures = chats.values().stream()
                 .flatMap(chat -> Stream.concat(describeReceiveFailure(chat).stream(), chat.listWarnings().stream()));
         var others = warnings.stream().flatMap(warning -> warning.get().stream());
-        return Stream.concat(failures.sorted(), others).toList();
+        return Stream.concat(outage.warning().stream(), Stream.concat(failures.sorted(), others))
+                .toList();
     }
 
     private static Optional<String> describeReceiveFailure(ChatPort chat) {
@@ -198,7 +208,7 @@ public final class Notifier {
     }
 
     /// Sends a notice that is not part of the audit record. For a chat that can be unreachable it is first written
-    /// to the outbox, which can throw a StoreException.
+    /// to the outbox, unless the store refuses writes.
     public void tell(Place place, Notice notice) {
         switch (chats.get(place.chat())) {
             case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), notice.text());
@@ -208,27 +218,44 @@ public final class Notifier {
             }
             case ChatPort.Live live -> showLive(live, place, notice);
             case ChatPort.Queued queued -> {
-                outbox.put(clock.now(), List.of(toOutgoing(place, notice)));
-                wakeSender(queued);
+                if (outage.summary().isPresent() || !tryEnqueue(queued, place, notice)) {
+                    tellUnstored(place, notice);
+                }
             }
             case ChatPort other -> throw unknownChatKind(other);
+        }
+    }
+
+    private boolean tryEnqueue(ChatPort.Queued chat, Place place, Notice notice) {
+        try {
+            outbox.put(clock.now(), List.of(toOutgoing(place, notice)));
+        } catch (AuditRecord.StoreException e) {
+            outage.noteFailure(e);
+            return false;
+        }
+        wakeSender(chat);
+        return true;
+    }
+
+    /// Sends a notice past the outbox, after all others that went this way.
+    public void tellUnstored(Place place, Notice notice) {
+        if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
+            queued.tellUnstored(place, toOutgoing(place, notice).notice());
+        } else {
+            tell(place, notice);
         }
     }
 
     /// Sends a message of the watch, even if the store cannot be written.
     public void tellIncident(Place place, Notice.Incident incident) {
         var message = place.room() + " " + incident.alarm();
-        if (!sentWithoutOutbox.contains(message)) {
-            try {
-                tell(place, incident);
-                return;
-            } catch (AuditRecord.StoreException e) {
-                LOG.error("a message of the watch goes to {} without being stored", place.room(), e);
-                sentWithoutOutbox.add(message);
-            }
-        }
-        if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
-            queued.tellUnstored(place, (Notice.Incident) memberNames().addTo(shortener.shorten(incident)));
+        if (!(chats.get(place.chat()) instanceof ChatPort.Queued queued)) {
+            tell(place, incident);
+        } else if (sentWithoutOutbox.contains(message)
+                || outage.summary().isPresent()
+                || !tryEnqueue(queued, place, incident)) {
+            sentWithoutOutbox.add(message);
+            tellUnstored(place, incident);
         }
     }
 
@@ -239,13 +266,9 @@ public final class Notifier {
                 + Utc.day(incident.opened().since()) + ".";
         var notice =
                 new Notice.Reported(run.run().value(), Report.of(List.of(Report.Row.text(text))), Notice.Audience.ROOM);
-        try {
-            run.places().stream()
-                    .filter(place -> !run.state().isOver() && !isLive(place))
-                    .forEach(place -> tell(place, notice));
-        } catch (AuditRecord.StoreException e) {
-            LOG.error("not told: {}", text, e);
-        }
+        run.places().stream()
+                .filter(place -> !run.state().isOver() && !isLive(place))
+                .forEach(place -> tell(place, notice));
     }
 
     /// Sends an answer whose text gives these times. A terminal shows them as they are, in UTC.
@@ -307,13 +330,11 @@ public final class Notifier {
         }
     }
 
-    /// Reports an internal failure. If the store itself has failed, the report only reaches the log.
+    /// Reports an internal failure. The store is tried first: one that is nearly full could take the report, and then
+    /// stall its sender.
     public void reportFailure(Place place, String run, String text) {
-        try {
-            tell(place, new Notice.Broken(run, text));
-        } catch (AuditRecord.StoreException e) {
-            LOG.error("not told in {}: {}", place.room(), text, e);
-        }
+        var _ = outage.probe(outbox);
+        tell(place, new Notice.Broken(run, text));
     }
 
     private void showLive(ChatPort.Live chat, Place place, Notice notice) {

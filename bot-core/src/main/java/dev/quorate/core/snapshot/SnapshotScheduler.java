@@ -204,7 +204,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private void deleteUnusedCopies(SnapshotPorts ports) {
         try {
-            KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.now());
+            KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.retentionTime());
             ports.deleteUnusedRestoreCopies(this::snapshotsInUse, clock.now());
         } catch (IOException e) {
             LOG.warn(

@@ -30,6 +30,8 @@ final class KeyPatternTest {
                 "\u00ff",
                 "a",
                 "://",
+                "discord.gg/x",
+                "DiscordApp.com",
                 "www.");
 
         for (var round = 0; round < 5000; round++) {
@@ -39,7 +41,9 @@ final class KeyPatternTest {
             var pattern = new KeyPattern(key, random.nextBoolean());
 
             assertThat(KeyPattern.parse(pattern.word())).contains(pattern);
-            assertThat(pattern.word()).matches("[\\w./:=+\\\\-]+\\*?").doesNotContain("://", "www.");
+            assertThat(pattern.word())
+                    .matches("[\\w./:=+\\\\-]+\\*?")
+                    .doesNotContain("://", "www.", "discord.", "DiscordApp.");
         }
     }
 

@@ -27,30 +27,14 @@ final class InboxTrackerTest {
     private final InboxTracker deliveries =
             new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, List.of()), clock);
 
-    /// If it were handled twice, the stop could halt a run that somebody has since resumed.
-    @Test
-    void a_stop_that_could_not_be_begun_is_handled_once_when_the_store_is_back() {
-        assertThat(deliveries.storeIfNew(STOP)).isTrue();
-        deliveries.markFailed(STOP);
-        isHeardOnce();
-    }
-
     /// The sender was told that the stop failed, and another command may have taken effect since.
     @Test
     void a_stop_that_was_begun_when_the_store_failed_is_over() {
         assertThat(deliveries.storeIfNew(STOP)).isTrue();
         assertThat(deliveries.claim(STOP)).isTrue();
         deliveries.markFailed(STOP);
-        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).isEmpty();
+        assertThat(deliveries.takeUnclaimed()).isEmpty();
         assertThat(deliveries.recoverUnfinished(_ -> ReplayPolicy.ALWAYS, _ -> true))
                 .isEmpty();
-    }
-
-    private void isHeardOnce() {
-        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).containsExactly(STOP);
-        assertThat(deliveries.claim(STOP)).isTrue();
-        deliveries.markDone(STOP);
-        assertThat(deliveries.takeUnclaimed(_ -> ReplayPolicy.ALWAYS)).isEmpty();
-        assertThat(deliveries.claim(STOP)).isFalse();
     }
 }

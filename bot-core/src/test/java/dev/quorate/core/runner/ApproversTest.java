@@ -216,8 +216,8 @@ final class ApproversTest {
         }
 
         @Override
-        public void tellUnstored(Place place, Notice.Incident incident) {
-            throw new AssertionError("the outbox has refused " + incident);
+        public void tellUnstored(Place place, Notice notice) {
+            throw new AssertionError("the outbox has refused " + notice);
         }
 
         @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// A configured chat, and how to connect to it.
 public interface ChatService {
@@ -35,8 +36,11 @@ public interface ChatService {
 
     List<SecretFile> secrets();
 
-    /// Creates the leader's connection, without opening it. Throws if a secret cannot be read.
-    Connection connect(Dependencies dependencies, Engine engine) throws IOException;
+    OutboundNetwork way();
+
+    /// Creates the leader's connection, without opening it. Throws if a secret cannot be read. A reload
+    /// replaces the engine, so the connection asks for it each time.
+    Connection connect(Dependencies dependencies, Supplier<Engine> engine) throws IOException;
 
     /// Creates a standby's receive-only connection. Returns empty if only one bot can be connected.
     default Optional<Connection> connectAsStandby(Dependencies dependencies) throws IOException {

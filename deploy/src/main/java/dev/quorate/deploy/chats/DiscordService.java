@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -76,10 +77,12 @@ record DiscordService(
     }
 
     @Override
-    public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
+    public Connection connect(Dependencies dependencies, Supplier<Engine> engine) throws IOException {
         var discord = new DiscordChat(
                 new DiscordSettings(apiUrl, gatewayUrl, token.readAs(DiscordToken::new), guilds, way.createNetwork()),
-                new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
+                new DiscordChat.SlashCommands(
+                        engine.get().listCommands(),
+                        (kind, room, cluster, typed) -> engine.get().suggestValues(kind, room, cluster, typed)),
                 dependencies.forChat(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     @Override
-    public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
+    public Connection connect(Dependencies dependencies, Supplier<Engine> engine) throws IOException {
         var chat = new MattermostChat(readSettings(way.createNetwork()), dependencies.forChat(name()));
         return new Connection(describe(), chat, chat::start, chat::close);
     }

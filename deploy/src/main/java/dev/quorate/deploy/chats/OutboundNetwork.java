@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// How a chat is reached: through the proxy of the environment, trusting the machine's authorities and its `ca-file`.
-record OutboundNetwork(Optional<Path> caFile) {
+public record OutboundNetwork(Optional<Path> caFile) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     interface ChatCheck {

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// - `apiUrl`: the base of the Web API, with a slash at its end
@@ -115,9 +116,13 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     }
 
     @Override
-    public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
+    public Connection connect(Dependencies dependencies, Supplier<Engine> engine) throws IOException {
         var slack = createChat(dependencies);
-        return new Connection("Slack", slack, handler -> slack.start(handler, SlackMenus.of(engine)), slack::close);
+        var menus = new SlackMenus(
+                engine.get().listCommands(),
+                (kind, room) -> SlackMenus.of(engine.get()).candidates().apply(kind, room),
+                account -> engine.get().openCardsByCluster(account));
+        return new Connection("Slack", slack, handler -> slack.start(handler, menus), slack::close);
     }
 
     /// Over HTTP, Slack may call any bot. In socket mode only the leader connects.

@@ -1,15 +1,14 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.ForwardingOutbox;
 import dev.quorate.core.port.store.Outbox;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /// Takes the buttons off a rehearsal's calls and reports. They would outlive the rehearsal, and then send commands for
 /// a simulated member to the real bot. A card keeps its buttons, because it loses them when its run ends.
-record ButtonlessOutbox(Outbox outbox) implements Outbox {
+record ButtonlessOutbox(Outbox outbox) implements ForwardingOutbox {
 
     private static Notice removeButtons(Notice notice) {
         if (notice instanceof Notice.Incident incident) {
@@ -30,30 +29,5 @@ record ButtonlessOutbox(Outbox outbox) implements Outbox {
                 outgoing.stream()
                         .map(one -> new Outgoing(one.place(), removeButtons(one.notice())))
                         .toList());
-    }
-
-    @Override
-    public List<OutboxEntry> pending(String chat, long number, int atMost) {
-        return outbox.pending(chat, number, atMost);
-    }
-
-    @Override
-    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
-        outbox.markDelivered(chat, numbers, metadata);
-    }
-
-    @Override
-    public void keepNewest(String chat, int atMost) {
-        outbox.keepNewest(chat, atMost);
-    }
-
-    @Override
-    public Optional<String> metadata(String chat, String key) {
-        return outbox.metadata(chat, key);
-    }
-
-    @Override
-    public boolean isLeader() {
-        return outbox.isLeader();
     }
 }

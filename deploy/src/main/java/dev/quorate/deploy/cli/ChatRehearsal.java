@@ -87,7 +87,7 @@ final class ChatRehearsal implements AutoCloseable {
         var decorator = new RehearsalDecorator(room, calls);
         var dependencies = new ChatService.Dependencies(
                 store, (_, _) -> people.listSpeakerIds(), engine::chooseEndpoint, clock, Optional.empty(), decorator);
-        connection = service.connect(dependencies, engine);
+        connection = service.connect(dependencies, () -> engine);
         engine.connect(List.of(colleague, connection.chat()));
         engine.recover();
     }

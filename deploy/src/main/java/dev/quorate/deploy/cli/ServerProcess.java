@@ -30,7 +30,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,6 @@ final class ServerProcess {
     private final CommandOutput commandOutput;
     private final WebServer web;
     private volatile LeadershipLoop leadership;
-    private final AtomicInteger exitCode = new AtomicInteger(ExitCode.GOOD);
 
     ServerProcess(Path file, Configuration configuration, Clock clock, CommandOutput commandOutput) {
         this.file = file;
@@ -71,16 +69,13 @@ final class ServerProcess {
         return new LeadershipLoop(read, ClusterWiring.of(read, time), time, web, reloads, this::announceReady);
     }
 
-    /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
+    /// Returns only if the bot could not start. Otherwise the bot runs until the process ends.
     int run() throws InterruptedException {
         JavaLoggingBridge.redirect();
         SystemdWatchdog.of(System.getenv(), web.processHealth()).ifPresent(watchdog -> watchdog.start(clock));
         try {
             serveUnlessStopped();
-            if (leadership.isStopped()) {
-                new CountDownLatch(1).await();
-            }
-            exitCode.set(ExitCode.BAD);
+            new CountDownLatch(1).await();
             return ExitCode.BAD;
         } catch (ListenException | StartupException | StoreException e) {
             LOG.debug("the bot did not start", e);
@@ -197,13 +192,12 @@ final class ServerProcess {
         return "quorate " + BuildInfo.current().version() + " ready, " + String.join(", ", parts);
     }
 
-    /// Runs on a signal or when the bot exits on its own. Sets the exit code, because Java would report a requested
-    /// stop as a failure (143).
+    /// Runs on a signal. Sets the exit code, because Java would report a requested stop as a failure (143).
     private void stop() {
         stopping = true;
         reloadSocket.close();
         stopWithinDeadline();
-        Runtime.getRuntime().halt(exitCode.get());
+        Runtime.getRuntime().halt(ExitCode.GOOD);
     }
 
     private void stopWithinDeadline() {

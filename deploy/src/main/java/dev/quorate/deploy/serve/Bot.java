@@ -37,6 +37,8 @@ import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
+import dev.quorate.store.LeaderLease;
+import dev.quorate.store.SqliteAuditRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +60,7 @@ final class Bot {
     private static final int MAX_CONNECT_POLLS = 100;
     private static final int MAX_OBSERVED_AT_START = 3;
     private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration STORE_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(1);
 
     /// The limit of open resources. A bot has two for each cluster, plus a few.
@@ -78,7 +81,8 @@ final class Bot {
     private final SnapshotThread snapshots;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
-    private final List<Connection> services;
+    private volatile boolean keepsChats;
+    private List<Connection> services = List.of();
 
     /// Wires everything around the store, which is closed with the bot. Sends no messages yet.
     Bot(
@@ -122,10 +126,7 @@ final class Bot {
                 .map(console ->
                         closeOnStop(new ConsoleWiring(configuration, clock).createChat(console, engine::complete)))
                 .toList();
-        var dependencies = new Dependencies(
-                kept, configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
-        services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine);
-        services.forEach(this::closeOnStop);
+        engine.connect(reloads.outage());
     }
 
     /// A store without a retention clock still shows when its bot last ran.
@@ -149,6 +150,7 @@ final class Bot {
     }
 
     private void startServices(Runnable beforeListening) throws ListenException {
+        attachChats();
         var chats = new ArrayList<ChatPort>();
         // With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
         consoles.forEach(console -> chats.add(store.lease().isPresent() ? new ChatPort.Shared(console) : console));
@@ -162,7 +164,7 @@ final class Bot {
                         configuration.watch().observes(cluster.inventory().name()))) {
             openResources.push(Thread.ofVirtual().name("first observation").start(this::observeAtStart)::interrupt);
         }
-        takeover.recover(engine, clock);
+        recover();
         engine.addStatusWarning(reloads::statusWarning);
         runPeriodically(HOUSEKEEPING_INTERVAL, "idle connections", clusterConnector::closeIdle);
         var heartbeat = new LoopHeartbeat(clock);
@@ -185,7 +187,9 @@ final class Bot {
         for (var console : consoles) {
             console.listen(engine);
         }
-        services.forEach(this::openChat);
+        reloads.chats().listen(engine);
+        engine.checkStore();
+        runWhileLeading(STORE_CHECK_INTERVAL, "store check", engine::checkStore);
         awaitConnected();
         runWhileLeading(
                 TICK_INTERVAL, "reloads", () -> reloads.takeAnnouncement().ifPresent(engine::announce));
@@ -204,9 +208,44 @@ final class Bot {
                                     Amounts.inWords(snapshots.schedule().every()),
                                     why)));
         }
+        var housekeeping =
+                new Housekeeping(store, services.stream().map(Connection::chat).toList(), clock);
+        runWhileLeading(TICK_INTERVAL, "housekeeping", housekeeping::runIfDue);
         engine.watch().start();
         closeOnStop(web.processHealth().markLeading(createLeaderResources(heartbeat)));
         closeOnStop(snapshots).start();
+    }
+
+    private void attachChats() {
+        var chats = reloads.chats();
+        openResources.push(() -> {
+            if (keepsChats) {
+                chats.detach();
+            } else {
+                chats.close();
+            }
+        });
+        var dependencies = new Dependencies(
+                store.store(), configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
+        services = chats.attach(
+                configuration.chats().services(),
+                dependencies,
+                engine,
+                store.lease().map(LeaderLease::epoch));
+    }
+
+    /// A lone bot that cannot record its start still answers questions. It writes nothing until it has started again.
+    private void recover() {
+        var outbox = store.auditRecord().outbox();
+        var _ = reloads.outage().recheck(outbox);
+        try {
+            takeover.recover(engine, clock);
+        } catch (StoreException e) {
+            if (!(store.auditRecord() instanceof SqliteAuditRecord file)) {
+                throw e;
+            }
+            file.refuseWrites(reloads.outage().probe(outbox).orElseThrow(() -> e));
+        }
     }
 
     private LeaderResources createLeaderResources(LoopHeartbeat heartbeat) {
@@ -225,14 +264,6 @@ final class Bot {
                 new WebSite.Settings(address, configuration.people(), configuration.inventories(), proxy),
                 new WebSite.Sources(engine.watch(), store.auditRecord(), texts, clusterConnector.redaction(), clock),
                 web.sessions(clock));
-    }
-
-    private void openChat(Connection service) {
-        try {
-            service.open(engine);
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new StartupException(service.title() + ": " + e.getMessage(), e);
-        }
     }
 
     /// Waits for the chats to connect, because "ready" means listening. A chat that is down delays this only briefly.
@@ -304,6 +335,11 @@ final class Bot {
 
     Map<ClusterName, QuietPeriods.Ends> quietPeriods() {
         return engine.watch().quietEnds();
+    }
+
+    /// Leaves the chats connected for the next bot of this process.
+    void keepChatsOnStop() {
+        keepsChats = true;
     }
 
     /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Creates the connections to the chat services, without opening them.
 record ChatConnectionFactory(List<ChatService> services, Dependencies dependencies) {
@@ -16,7 +17,7 @@ record ChatConnectionFactory(List<ChatService> services, Dependencies dependenci
         Optional<Connection> connect(ChatService service) throws IOException;
     }
 
-    List<Connection> createForLeader(Engine engine) {
+    List<Connection> createForLeader(Supplier<Engine> engine) {
         return createAll(service -> Optional.of(service.connect(dependencies, engine)));
     }
 

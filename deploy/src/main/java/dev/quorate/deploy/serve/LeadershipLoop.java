@@ -12,6 +12,7 @@ import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.http.Routes;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.store.SqliteAuditRecord;
+import dev.quorate.store.file.ReserveFile;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +31,9 @@ public final class LeadershipLoop {
 
     private static final Duration PAUSE_BETWEEN_TURNS = Duration.ofSeconds(2);
 
+    /// A disk may take a test file, and still fail the store each time.
+    private static final Duration MIN_REOPEN_INTERVAL = Duration.ofSeconds(30);
+
     private final Configuration configuration;
     private final ClusterConnector clusterConnector;
     private final Clock clock;
@@ -37,6 +41,7 @@ public final class LeadershipLoop {
     private final WebServer web;
     private final ReloadTracker reloads;
     private final StorelessWatch storeless;
+    private final DatabaseOutageNotice outageNotice;
     private final Object startLock = new Object();
     private final AtomicBoolean stopped = new AtomicBoolean();
     private final AtomicReference<@Nullable LeaderTurn> turn = new AtomicReference<>();
@@ -59,11 +64,11 @@ public final class LeadershipLoop {
         this.clusterConnector = clusterConnector;
         this.clock = clock;
         this.onReady = onReady;
+        outageNotice = new DatabaseOutageNotice(configuration, clock);
         storeless = new StorelessWatch(configuration, clusterConnector, clock);
     }
 
-    /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
-    /// call.
+    /// Blocks until the loop is ended. One of several bots takes all its turns in this call.
     public void run() throws ListenException, InterruptedException {
         web.configure(
                 configuration.http(),
@@ -76,35 +81,50 @@ public final class LeadershipLoop {
 
     /// Finishes or parks the work in progress and gives up leadership. Any thread may call it.
     public void stop() {
-        stopped.set(true);
-        endStandby();
-        stopLeading();
+        stop(false);
+        reloads.chats().close();
     }
 
-    /// Like `stop`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
-    /// open.
+    /// Like `stop`, for a process that keeps running, and with it the chats. Waits for a turn that is just starting,
+    /// so nothing else stays open.
     public void stopForReload() {
         synchronized (startLock) {
-            stop();
+            stop(true);
         }
+    }
+
+    private void stop(boolean keepsChats) {
+        stopped.set(true);
+        endStandby();
+        stopLeading(keepsChats);
     }
 
     public boolean isStopped() {
         return stopped.get();
     }
 
-    /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
+    /// After the disk has failed a write, the bot only answers questions. Once the disk takes writes, the store is
+    /// opened again, because only that shows what the disk really holds.
     private void serveAsSingleBot(StoreSettings.Sqlite store) throws ListenException, InterruptedException {
-        SqliteAuditRecord audit;
-        // A reload waits for this, for its interrupt would leave the store half open.
-        synchronized (startLock) {
-            if (stopped.get()) {
-                return;
+        var reserve = new ReserveFile(store.folder());
+        for (var pause = PAUSE_BETWEEN_TURNS; ; pause = MIN_REOPEN_INTERVAL) {
+            SqliteAuditRecord audit;
+            // A reload waits for this, for its interrupt would leave the store half open.
+            synchronized (startLock) {
+                if (stopped.get()) {
+                    return;
+                }
+                stopLeading(true);
+                reserve.releaseIfDiskFull();
+                audit = SqliteAuditRecord.open(store.file());
+                startLeading(OpenStore.forSingleBot(store, audit), () -> {});
             }
-            audit = SqliteAuditRecord.open(store.file());
-            startLeading(OpenStore.forSingleBot(store, audit), () -> {});
+            var earliest = clock.elapsed().plus(pause);
+            LOG.error("I write nothing until the disk works again: {}", audit.awaitFailure());
+            do {
+                clock.pause(PAUSE_BETWEEN_TURNS);
+            } while (!stopped.get() && (clock.elapsed().compareTo(earliest) < 0 || !reserve.tryWrite()));
         }
-        LOG.error("the bot ends: {}", audit.awaitFailure());
     }
 
     private void startLeading(OpenStore store, Runnable whenQuiet) throws ListenException {
@@ -147,6 +167,7 @@ public final class LeadershipLoop {
         try (var election = new LeaderElection(store, clock)) {
             while (!stopped.get()) {
                 var term = awaitLeadership(election);
+                outageNotice.update(election, storeless);
                 try {
                     startLeading(term.open(), () -> election.releaseLease(term));
                     LOG.warn("this bot is no longer the active bot: {}", term.awaitEnd());
@@ -155,10 +176,11 @@ public final class LeadershipLoop {
                     endStandby();
                     // Releases the lease before the pause. If it did so afterward, this bot would be the first to
                     // retake it.
-                    stopLeading();
+                    stopLeading(false);
                     clock.pause(PAUSE_BETWEEN_TURNS);
                 } finally {
-                    stopLeading();
+                    stopLeading(false);
+                    outageNotice.onTurnEnded();
                 }
             }
         } finally {
@@ -171,6 +193,7 @@ public final class LeadershipLoop {
         if (atOnce.isPresent()) {
             return atOnce.get();
         }
+        reloads.chats().close();
         if (standbyListener.get() == null) {
             var made = new StandbyListener(configuration, election.standbyStore(), election::leadingBot, clock);
             standbyListener.set(made);
@@ -191,6 +214,7 @@ public final class LeadershipLoop {
                 .filter(_ -> election.isStoreUnreachable())
                 .map(StandbyListener::consoles)
                 .ifPresentOrElse(storeless::start, storeless::close);
+        outageNotice.update(election, storeless);
     }
 
     private void endStandby() {
@@ -200,11 +224,14 @@ public final class LeadershipLoop {
 
     /// Ends the turn once, on a signal or on losing the lease. A second caller waits, because it goes on to end the
     /// process or to close the store that is needed to release the lease.
-    private synchronized void stopLeading() {
-        Optional.ofNullable(turn.getAndSet(null)).ifPresent(this::stopBot);
+    private synchronized void stopLeading(boolean keepsChats) {
+        Optional.ofNullable(turn.getAndSet(null)).ifPresent(ended -> stopBot(ended, keepsChats));
     }
 
-    private void stopBot(LeaderTurn turn) {
+    private void stopBot(LeaderTurn turn, boolean keepsChats) {
+        if (keepsChats) {
+            turn.bot().keepChatsOnStop();
+        }
         storeless.keepQuietPeriods(turn.bot().quietPeriods());
         var parked = turn.bot().stop(NetworkDeadline.of(STOP_TIMEOUT));
         if (parked) {

@@ -3,6 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.recording.StoreOutage;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-/// The state that survives a reload: the outcome of the last reload, and the audit record's last event.
+/// The state that survives a reload: its outcome, the audit record's last event, the chats, and an outage of the store.
 /// It calls nothing under its lock, so any thread may use it at any time.
 public final class ReloadTracker {
     private static final Duration REMINDER_INTERVAL = Duration.ofHours(1);
@@ -26,6 +27,8 @@ public final class ReloadTracker {
     private static final Duration HANDOVER_WINDOW = Duration.ofSeconds(30);
 
     private final Clock clock;
+    private final KeptChats chats = new KeptChats();
+    private final StoreOutage outage = new StoreOutage();
     private Optional<Configuration> lastWorking = Optional.empty();
     private Optional<Attempt> attempt = Optional.empty();
     private Optional<Failure> failure = Optional.empty();
@@ -45,6 +48,14 @@ public final class ReloadTracker {
 
     public ReloadTracker(Clock clock) {
         this.clock = clock;
+    }
+
+    KeptChats chats() {
+        return chats;
+    }
+
+    StoreOutage outage() {
+        return outage;
     }
 
     /// Returns the causes why it was not applied, or none. They are known once a bot listens again.

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +65,7 @@ final class StorelessWatch implements AutoCloseable {
     private IncidentRecord incidents = IncidentRecord.NONE;
     private Duration membersDueAt = Duration.ZERO;
     private Duration closedAt = Duration.ZERO;
+    private Map<String, BiConsumer<Place, Notice>> senders = Map.of();
     private boolean isRunning;
 
     StorelessWatch(Configuration configuration, ClusterConnector clusterConnector, Clock clock) {
@@ -102,13 +104,12 @@ final class StorelessWatch implements AutoCloseable {
 
     /// Does nothing if it is on already. A failure is only logged, so that the bot still leads when it can.
     synchronized void start(List<ChatPort.Live> consoles) {
-        if (isRunning || configuration.watch().onCall().isEmpty()) {
+        if (isRunning) {
             return;
         }
         isRunning = true;
         try {
             startWatching(consoles);
-            LOG.warn("the store is unreachable, so I watch the clusters without it");
         } catch (ConnectionBlocked | RuntimeException e) {
             LOG.error("I cannot watch the clusters without the store", e);
         }
@@ -130,19 +131,28 @@ final class StorelessWatch implements AutoCloseable {
                 configuration.watch().withoutStore(),
                 paging.toPaging(configuration.page()).withoutHeartbeat());
         openResources.push(engine);
-        var chats = new ArrayList<ChatPort>();
+        var chats = new ArrayList<CriticalOnlyChat>();
         consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::showNotice)));
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
-        for (var service :
-                new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine)) {
+        for (var service : new ChatConnectionFactory(configuration.chats().services(), dependencies)
+                .createForLeader(() -> engine)) {
             openResources.addLast(service);
             if (service.chat() instanceof ChatPort.Queued chat) {
                 chats.add(new CriticalOnlyChat(chat.chat(), chat::tellUnstored));
             }
         }
-        engine.connect(chats);
-        engine.watch().start();
+        engine.connect(List.<ChatPort>copyOf(chats));
+        senders = chats.stream().collect(Collectors.toMap(ChatPort::chat, CriticalOnlyChat::room));
+        if (!configuration.watch().onCall().isEmpty()) {
+            LOG.warn("the store is unreachable, so I watch the clusters without it");
+            engine.watch().start();
+        }
+    }
+
+    /// Call it after `start`.
+    synchronized void tell(Place place, Notice notice) {
+        Optional.ofNullable(senders.get(place.chat())).ifPresent(sender -> sender.accept(place, notice));
     }
 
     private ClusterPorts connectReadOnly(ClusterSettings cluster) {
@@ -170,9 +180,9 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     /// Without the store it is unknown what people have been told, so lesser incidents would be repeated.
-    private record CriticalOnlyChat(String chat, BiConsumer<Place, Notice.Incident> room, Set<String> passed)
+    private record CriticalOnlyChat(String chat, BiConsumer<Place, Notice> room, Set<String> passed)
             implements ChatPort.Live {
-        CriticalOnlyChat(String chat, BiConsumer<Place, Notice.Incident> room) {
+        CriticalOnlyChat(String chat, BiConsumer<Place, Notice> room) {
             this(chat, room, ConcurrentHashMap.newKeySet());
         }
 

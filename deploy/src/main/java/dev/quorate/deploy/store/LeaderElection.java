@@ -27,7 +27,7 @@ public final class LeaderElection implements AutoCloseable {
     private final Clock clock;
     private final LeaseCandidate leaseCandidate;
     private String lastLogged = "";
-    private boolean isStoreDown;
+    private Optional<String> storeFailure = Optional.empty();
     private volatile Optional<Term> unreleasedTerm = Optional.empty();
 
     /// Throws StoreException if the database does not exist or this bot cannot use it.
@@ -88,7 +88,11 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Whether the last try to lead failed at the database.
     public boolean isStoreUnreachable() {
-        return isStoreDown;
+        return storeFailure.isPresent();
+    }
+
+    public Optional<String> storeFailure() {
+        return storeFailure;
     }
 
     /// One period of leadership, from acquiring the lease to losing it.
@@ -119,13 +123,13 @@ public final class LeaderElection implements AutoCloseable {
                 unreleasedTerm = Optional.empty();
             }
             var audit = leaseCandidate.tryAcquireLease();
-            isStoreDown = false;
+            storeFailure = Optional.empty();
             logIfChanged(leadingBot()
                     .map(name -> "standing by: " + name + " is active")
                     .orElse("no bot is active"));
             return audit;
         } catch (StoreException e) {
-            isStoreDown = true;
+            storeFailure = Optional.of(String.valueOf(e.getMessage()));
             logIfChanged("standing by: " + e.getMessage());
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -34,14 +35,13 @@ final class FaultsLabTest {
     }
 
     @Test
-    void a_bot_whose_disk_takes_no_more_ends_and_goes_on_when_it_is_started_on_a_good_one() throws Exception {
+    void a_bot_whose_disk_takes_no_more_halts_and_goes_on_when_it_is_started_on_a_good_one() throws Exception {
         var aftermath = new MembershipAudit();
         at(KillPoint.FENCE_INTENDED, (bot, record) -> {
             bot.mayWriteUpTo(BYTES);
-            var ended = bot.end();
-            assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-            assertThat(ended.err())
-                    .anyMatch(line -> line.contains("the bot ends: ") && line.contains("the disk reports an error"));
+            Await.until(
+                    "the failure",
+                    () -> bot.log().stream().anyMatch(line -> line.contains("I write nothing until the disk works")));
             var before = record.entries().size();
             bot.restart();
             assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);

@@ -167,11 +167,11 @@ final class NightBot implements AutoCloseable {
         }
     }
 
-    /// A bot whose store fails ends, and its supervisor starts it again.
+    /// A bot that opens its store again drops the terminal.
     void freeDisk() throws IOException, InterruptedException {
         Files.delete(FILLER);
         run("mount", "-o", "remount," + SIZE, DISK.toString());
-        if (!listener.isAlive() || bot.log().stream().anyMatch(line -> line.contains("the bot ends: "))) {
+        if (!listener.isAlive()) {
             restart();
         }
     }

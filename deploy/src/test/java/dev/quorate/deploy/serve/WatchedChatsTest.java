@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -213,7 +214,9 @@ final class WatchedChatsTest {
                         .doesNotContain("say:", "`ack`");
                 Await.until("the page", () -> alertmanager.bodies.toString().contains("QuorateOutage"));
 
+                awaitInAllChats("I cannot use my own database");
                 database.comeBack();
+                awaitInAllChats("My own database works again");
                 Await.until(
                         "the leader's own message, with its cure",
                         () -> !inSlack("say:").isEmpty());
@@ -224,6 +227,67 @@ final class WatchedChatsTest {
             }
         }
         assertThat(cluster.acts()).isEmpty();
+    }
+
+    @Test
+    void a_store_that_refuses_writes_is_announced_once_and_questions_are_answered_also_after_a_reload()
+            throws SQLException, InterruptedException {
+        try (var serving = new Serving();
+                var store = DriverManager.getConnection(
+                        "jdbc:sqlite:" + folder.folder().resolve("quorate.db"));
+                var sql = store.createStatement()) {
+            var _ = slack.person(ALICE).mentions(SLACK_ROOM, "save snapshot");
+            awaitInAllChats("napshot");
+            var tables = List.of("letter", "memo", "delivery", "run_event");
+            for (var table : tables) {
+                sql.execute("create trigger no_" + table + " before insert on " + table
+                        + " begin select raise(abort, 'full'); end");
+            }
+            awaitInAllChats("I cannot save my own records");
+            serving.reload();
+            askInAllChats("health");
+            awaitInAllChats("prod is healthy");
+            askInAllChats("restart members");
+            awaitInAllChats("I cannot record this command");
+            for (var table : tables) {
+                sql.execute("drop trigger no_" + table);
+            }
+            awaitInAllChats("I can save my records again");
+            askInAllChats("whoami");
+            awaitInAllChats("etcd-oncall");
+        }
+        assertThat(inSlack("I start no repair")).hasSize(1);
+        assertThat(inSlack("prod is healthy")).hasSize(1);
+        assertThat(inSlack("I can save my records again")).hasSize(1);
+        assertThat(slack.violations()).isEmpty();
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    @Test
+    void a_reload_keeps_the_chats_that_have_not_changed_and_what_is_said_meanwhile_is_answered_once()
+            throws InterruptedException {
+        try (var serving = new Serving()) {
+            serving.stopForReload();
+            assertThat(slack.openSockets()).isOne();
+            askInAllChats("health");
+            serving.start();
+            awaitInAllChats("prod is healthy");
+            assertThat(slack.hellos()).isOne();
+            var threads = Thread.getAllStackTraces().keySet();
+            folder.put("slack-bot", FakeSlack.BOT_TOKEN + "\n", "rw-------");
+            serving.reload();
+            assertThat(slack.hellos()).isEqualTo(2);
+            assertThat(Thread.getAllStackTraces().keySet().stream().filter(thread -> !threads.contains(thread)))
+                    .noneMatch(thread -> thread.getName().contains("slack-api-metrics"));
+        }
+        assertThat(inSlack("prod is healthy")).hasSize(1);
+        assertThat(mattermost.told()).hasSize(1);
+    }
+
+    private void askInAllChats(String text) {
+        var _ = slack.person(ALICE).mentions(SLACK_ROOM, text);
+        var _ = discord.person(DISCORD_ALICE).mentions(DISCORD_ROOM, text);
+        mattermost.says("alice", "ops", "", "@quorate " + text);
     }
 
     private void awaitInAllChats(String words) {
@@ -268,14 +332,36 @@ final class WatchedChatsTest {
     }
 
     private final class Serving implements AutoCloseable {
-        private final LeadershipLoop loop = ServeParts.loop(
-                ConfigurationFile.read(folder.file()),
-                _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()),
-                clock,
-                () -> {});
-        private final Thread thread = Thread.ofPlatform().name("served bot").start(this::serve);
+        private final ReloadTracker reloads = new ReloadTracker(clock);
+        private LeadershipLoop loop;
+        private Thread thread;
 
         Serving() {
+            start();
+        }
+
+        void reload() {
+            stopForReload();
+            start();
+        }
+
+        void stopForReload() {
+            loop.stopForReload();
+            thread.interrupt();
+            Await.until("the bot's end", () -> !thread.isAlive());
+        }
+
+        void start() {
+            var isReady = new AtomicBoolean();
+            loop = new LeadershipLoop(
+                    ConfigurationFile.read(folder.file()),
+                    _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()),
+                    clock,
+                    ServeParts.web(),
+                    reloads,
+                    () -> isReady.set(true));
+            thread = Thread.ofPlatform().name("served bot").start(this::serve);
+            Await.until("the start", isReady::get);
             Await.until(
                     "three sockets",
                     () -> slack.openSockets() == 1 && discord.connections() == 1 && mattermost.isConnected());

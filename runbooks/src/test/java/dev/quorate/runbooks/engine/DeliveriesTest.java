@@ -1,21 +1,15 @@
 package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
-import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Inbox;
-import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.OutboxBot;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests outbox entries and incoming messages, with a crash at every possible point.
@@ -161,26 +155,12 @@ final class DeliveriesTest {
     }
 
     @Test
-    void a_chat_does_not_acknowledge_what_can_not_be_kept() {
-        try (var room = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), new FullInbox()))) {
-            assertThatThrownBy(() -> room.hears(room.said("alice", "whoami", Addressing.ADDRESSED)))
-                    .isInstanceOf(StoreException.class);
-        }
-    }
-
-    @Test
-    void what_could_not_be_begun_because_the_store_failed_is_answered_when_it_does_not() throws Exception {
+    void a_question_that_could_not_be_begun_because_the_store_failed_is_answered_once() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
-            var ask = room.said("alice", "whoami", Addressing.ADDRESSED);
-            room.hears(ask);
-            room.await(outboxEntry -> outboxEntry
-                    .notice()
-                    .text()
-                    .startsWith("My own database (not etcd's) failed while I answered this"));
+            assertThat(room.reply("alice", "whoami").text()).contains("slack:alice is alice");
             room.tick();
-            room.await(outboxEntry -> outboxEntry.place().equals(ask.place())
-                    && outboxEntry.notice().text().contains("slack:alice is alice"));
             room.awaitEmptyInbox();
+            assertThat(room.texts()).hasSize(1);
         }
     }
 
@@ -200,13 +180,9 @@ final class DeliveriesTest {
     }
 
     @Test
-    void what_the_store_failed_at_in_the_middle_is_told_of_once_and_not_at_the_next_start_again() throws Exception {
+    void an_answer_that_the_outbox_refuses_is_given_once_and_not_at_the_next_start_again() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
-            room.hears(room.said("alice", "whoami", Addressing.ADDRESSED));
-            room.await(outboxEntry -> outboxEntry
-                    .notice()
-                    .text()
-                    .startsWith("My own database (not etcd's) failed while I answered this"));
+            assertThat(room.reply("alice", "whoami").text()).contains("slack:alice is alice");
             room.tick();
             room.awaitEmptyInbox();
             room.dies();
@@ -218,31 +194,5 @@ final class DeliveriesTest {
 
     private static Inbox inbox(OutboxBot room) {
         return room.journal.toStore().inbox();
-    }
-
-    /// An inbox on a full disk.
-    private static final class FullInbox implements Inbox {
-        @Override
-        public boolean add(IncomingMessage incoming, Instant at) {
-            throw new StoreException("the disk is full");
-        }
-
-        @Override
-        public boolean claim(IncomingMessage incoming) {
-            return false;
-        }
-
-        @Override
-        public void markDone(IncomingMessage incoming) {}
-
-        @Override
-        public List<IncomingMessage> unclaimed() {
-            return List.of();
-        }
-
-        @Override
-        public List<UnfinishedMessage> unfinished(Instant now) {
-            return List.of();
-        }
     }
 }

@@ -19,8 +19,8 @@ final class LossyChat implements ChatPort.Queued {
     }
 
     @Override
-    public void tellUnstored(Place place, Notice.Incident incident) {
-        throw new AssertionError("the outbox has refused " + incident);
+    public void tellUnstored(Place place, Notice notice) {
+        throw new AssertionError("the outbox has refused " + notice);
     }
 
     @Override

@@ -21,8 +21,8 @@ public class AwayChat implements ChatPort.Queued {
     }
 
     @Override
-    public void tellUnstored(Place place, Notice.Incident incident) {
-        throw new AssertionError("the outbox has refused " + incident);
+    public void tellUnstored(Place place, Notice notice) {
+        throw new AssertionError("the outbox has refused " + notice);
     }
 
     @Override

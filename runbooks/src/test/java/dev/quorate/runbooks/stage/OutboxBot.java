@@ -112,9 +112,10 @@ public final class OutboxBot extends TestBot implements ChatPort.Queued, People 
         return "slack";
     }
 
+    /// Writes past a failing store, so that tests read all notices in one place.
     @Override
-    public void tellUnstored(Place place, Notice.Incident incident) {
-        throw new AssertionError("the outbox has refused " + incident);
+    public void tellUnstored(Place place, Notice notice) {
+        journal.toStore().outbox().put(clock.now(), List.of(new Outgoing(place, notice)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,18 +12,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A folder with one file per flood of lines, accessible only to our user. Starting a new file removes those whose
-/// last line is over a month old.
+/// A folder with one file per flood of lines, accessible only to our user.
 ///
 /// - `most`: the maximum size of one file, in bytes
 public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutputSpool {
     /// A GiB holds about seven million etcd log lines, more than anybody reads for one step.
     public static final long MAX_FILE_BYTES = 1L << 30;
+
+    public static final long MAX_FOLDER_BYTES = 2 * MAX_FILE_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(SpoolFolder.class);
     private static final Duration RETENTION = Duration.ofDays(30);
@@ -40,9 +46,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
     public OutputFile create(RunId run) {
         try {
             PrivateFiles.makeDirectory(folder);
-            var file = createNextFile(run);
-            deleteExpired(Files.getLastModifiedTime(file).toInstant());
-            return SpoolFile.open(file, disk, most);
+            return SpoolFile.open(createNextFile(run), disk, most);
         } catch (IOException e) {
             LOG.error("cannot save the host output that exceeds the audit record's limit in {}", folder, e);
             return NONE.create(run);
@@ -59,13 +63,20 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
         throw new IOException("run " + run + " has too many files");
     }
 
-    private void deleteExpired(Instant now) throws IOException {
-        var old = now.minus(RETENTION);
-        try (var files = Files.newDirectoryStream(folder, "*.log")) {
-            for (var file : files) {
-                if (Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
-                    Files.deleteIfExists(file);
-                }
+    /// Deletes the files whose last line is over a month old, and the oldest of those that exceed `maxBytes` together.
+    public void deleteExpired(Instant now, long maxBytes) {
+        var files =
+                Objects.requireNonNullElse(folder.toFile().listFiles((_, name) -> name.endsWith(".log")), new File[0]);
+        var modified = Stream.of(files).collect(Collectors.toMap(file -> file, File::lastModified));
+        var total = 0L;
+        for (var file : modified.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .toList()
+                .reversed()) {
+            total += file.getKey().length();
+            var isOld = Instant.ofEpochMilli(file.getValue()).isBefore(now.minus(RETENTION));
+            if ((isOld || total > maxBytes) && !file.getKey().delete()) {
+                LOG.warn("the file {} cannot be deleted", file.getKey());
             }
         }
     }

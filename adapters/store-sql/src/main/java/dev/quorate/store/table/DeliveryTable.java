@@ -32,10 +32,8 @@ public final class DeliveryTable {
     }
 
     public boolean insertIfNew(IncomingMessage incoming, Instant at) {
-        return database.inTransaction(transaction -> {
-            deleteExpired(transaction, at);
-            return insert(transaction, DeliveryRow.of(incoming, nextNumber(transaction, at), at.toEpochMilli())) == 1;
-        });
+        return database.inTransaction(transaction ->
+                insert(transaction, DeliveryRow.of(incoming, nextNumber(transaction, at), at.toEpochMilli())) == 1);
     }
 
     /// Numbers keep up with the time, so that none is reused after all older rows are deleted.
@@ -111,7 +109,9 @@ public final class DeliveryTable {
     public List<UnfinishedMessage> listUnfinished(Instant now) {
         startedByEarlierBot = readLastStartedNumber();
         return database.inTransaction(transaction -> {
-            deleteExpired(transaction, now);
+            transaction.execute(
+                    "update delivery set stage = 'done' where stage in ('kept', 'begun') and kept_millis < ?",
+                    now.minus(Inbox.DELIVERY_RETENTION).toEpochMilli());
             return transaction
                     .createQuery("select * from delivery where stage in ('kept', 'begun') order by number")
                     .map((row, _) -> new StagedRow(DeliveryRow.of(row), row.getString("stage")))
@@ -179,9 +179,10 @@ public final class DeliveryTable {
                         "update delivery set mac = ? where number = ?", row.sign(signatures), row.number())));
     }
 
-    private static void deleteExpired(Handle transaction, Instant now) {
-        transaction.execute(
-                "delete from delivery where kept_millis < ?",
-                now.minus(Inbox.DELIVERY_RETENTION).toEpochMilli());
+    /// The last row stays, because a clock that was ahead has left its number ahead of the time.
+    public void deleteExpired(Instant now) {
+        database.useHandle(handle -> handle.execute(
+                "delete from delivery where kept_millis < ? and number < (select max(number) from delivery)",
+                now.minus(Inbox.DELIVERY_RETENTION).toEpochMilli()));
     }
 }

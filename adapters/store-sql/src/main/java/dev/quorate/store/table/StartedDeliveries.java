@@ -1,40 +1,30 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.port.store.Inbox;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /// The deliveries that this bot has started since it became leader. A row that somebody puts back into the table still
 /// has a valid signature, and must not take effect twice.
 final class StartedDeliveries {
-    private final Deque<DeliveryRow> rowsInOrder = new ArrayDeque<>();
-    private final Set<Long> numbers = new HashSet<>();
-    private long highestNumber;
-    private long newestMillis;
+    private static final int MAX_REMEMBERED = 10_000;
+
+    private final NavigableSet<Long> numbers = new TreeSet<>();
+    private long lastForgotten;
 
     synchronized void add(DeliveryRow row) {
-        rowsInOrder.add(row);
         numbers.add(row.number());
-        highestNumber = Math.max(highestNumber, row.number());
-        newestMillis = Math.max(newestMillis, row.kept());
-        while (isExpired(rowsInOrder.getFirst())) {
-            numbers.remove(rowsInOrder.removeFirst().number());
+        if (numbers.size() > MAX_REMEMBERED) {
+            lastForgotten = numbers.removeFirst();
         }
     }
 
-    /// True if the delivery was started, or is too old to tell.
+    /// True if the delivery was started, or is too old to tell. Numbers decide that, because a clock can be wrong.
     synchronized boolean contains(DeliveryRow row) {
-        return numbers.contains(row.number()) || isExpired(row);
-    }
-
-    private boolean isExpired(DeliveryRow row) {
-        return row.kept() < newestMillis - Inbox.DELIVERY_RETENTION.toMillis();
+        return numbers.contains(row.number()) || row.number() <= lastForgotten;
     }
 
     /// Returns the highest started delivery number, or 0 if there is none.
     synchronized long highestNumber() {
-        return highestNumber;
+        return numbers.isEmpty() ? 0 : numbers.getLast();
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -120,13 +121,21 @@ final class SpoolFolderTest {
         var spool = SpoolFolder.inFolder(own, disk);
         spool.create(RUN).close();
         var old = own.resolve("host-logs").resolve(RUN + "-1.log");
-        var other = new RunId("20261122-031140-7f3a91c2");
-        Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(29))));
-        spool.create(other).close();
+        var written = Files.getLastModifiedTime(old).toInstant();
+        spool.deleteExpired(written.plus(Duration.ofDays(29)), Long.MAX_VALUE);
         assertThat(old).exists();
-        Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(31))));
-        spool.create(other).close();
+        spool.deleteExpired(written.plus(Duration.ofDays(31)), Long.MAX_VALUE);
         assertThat(old).doesNotExist();
+    }
+
+    @Test
+    void the_oldest_files_go_when_the_folder_is_too_large() throws IOException {
+        for (var age : List.of(1, 3, 2)) {
+            var file = Files.write(own.resolve(age + ".log"), new byte[100]);
+            Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH.plusSeconds(10 - age)));
+        }
+        new SpoolFolder(own, disk, 100).deleteExpired(Instant.EPOCH, 250);
+        assertThat(own.toFile().list()).containsExactlyInAnyOrder("1.log", "2.log");
     }
 
     @Test

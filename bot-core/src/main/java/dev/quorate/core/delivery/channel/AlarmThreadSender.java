@@ -45,7 +45,7 @@ final class AlarmThreadSender<M> {
 
     private final String alarm;
     private final ChatCaller<M> chatCaller;
-    private final IncidentSender.Memory memory;
+    private final ChannelMetadata channelMetadata;
     private final FileSender<M> files;
     private final ChatRenderer<M> renderer;
     private final List<PendingTurn> unposted = new ArrayList<>();
@@ -58,12 +58,12 @@ final class AlarmThreadSender<M> {
     AlarmThreadSender(
             String alarm,
             ChatCaller<M> chatCaller,
-            IncidentSender.Memory memory,
+            ChannelMetadata channelMetadata,
             FileSender<M> files,
             ChatRenderer<M> renderer) {
         this.alarm = alarm;
         this.chatCaller = chatCaller;
-        this.memory = memory;
+        this.channelMetadata = channelMetadata;
         this.files = files;
         this.renderer = renderer;
     }
@@ -82,7 +82,7 @@ final class AlarmThreadSender<M> {
 
     /// Returns the time of the next turn.
     Instant postNext() {
-        var thread = memory.findAlarmThread(alarm);
+        var thread = channelMetadata.findAlarmThread(alarm);
         var first = unposted.getFirst();
         if (first.kind() == Kind.FILE) {
             var file = first.notice().report().file().orElseThrow();
@@ -216,7 +216,8 @@ final class AlarmThreadSender<M> {
     }
 
     private void attach(PendingTurn turn, AlarmThread thread, TextAttachment file, List<PendingTurn> delivered) {
-        Runnable onEnd = () -> memory.storeAlarmThread(alarm, memory.findAlarmThread(alarm), numbersOf(delivered));
+        Runnable onEnd = () ->
+                channelMetadata.storeAlarmThread(alarm, channelMetadata.findAlarmThread(alarm), numbersOf(delivered));
         files.add(turn.entry(), thread.root(), file, Optional.empty(), onEnd);
     }
 
@@ -237,7 +238,7 @@ final class AlarmThreadSender<M> {
         var delivered = Stream.concat(latest.stream(), batch.stream())
                 .filter(turn -> !newest.equals(Optional.of(turn)))
                 .toList();
-        memory.storeAlarmThread(alarm, thread, numbersOf(delivered));
+        channelMetadata.storeAlarmThread(alarm, thread, numbersOf(delivered));
         unposted.removeAll(new HashSet<>(batch));
         latest = newest;
         attempt = Attempt.WHOLE;
@@ -260,10 +261,10 @@ final class AlarmThreadSender<M> {
             return NextTurn.NEVER;
         }
         var now = latest.get();
-        var thread = memory.findAlarmThread(alarm);
+        var thread = channelMetadata.findAlarmThread(alarm);
         var edit = ReportEdit.findNext(thread, now).orElse(null);
         if (edit == null) {
-            memory.storeAlarmThread(alarm, thread, numbersOf(List.of(now)));
+            channelMetadata.storeAlarmThread(alarm, thread, numbersOf(List.of(now)));
             latest = Optional.empty();
             return chatCaller.now();
         }
@@ -275,7 +276,7 @@ final class AlarmThreadSender<M> {
         if (result instanceof Result.Refused<String> no) {
             LOG.warn("a message of the watch stays as it is, because its edit was refused: {}", no.error());
         }
-        memory.storeAlarmThread(alarm, edit.threadAfter(), List.of());
+        channelMetadata.storeAlarmThread(alarm, edit.threadAfter(), List.of());
         return chatCaller.now();
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tracks the threads and cards of one channel. The data is stored in the outbox, so it survives a restart.
-public final class ChannelMetadata implements IncidentSender.Memory {
+public final class ChannelMetadata {
     private final Outbox outbox;
     private final ChatDialect dialect;
     private final String channel;
@@ -97,16 +97,15 @@ public final class ChannelMetadata implements IncidentSender.Memory {
         return messageInChannel(cardKey(run));
     }
 
-    @Override
-    public AlarmThread findAlarmThread(String alarm) {
+    AlarmThread findAlarmThread(String alarm) {
         return get(alarmKey(alarm))
                 .map(AlarmThread::parse)
                 .or(() -> messageInChannel("incident/" + channel + "/" + alarm).map(AlarmThread::ofEarlierRelease))
                 .orElse(AlarmThread.EMPTY);
     }
 
-    @Override
-    public void storeAlarmThread(String alarm, AlarmThread thread, List<Long> delivered) {
+    /// Notes the entries as delivered, together with the thread.
+    void storeAlarmThread(String alarm, AlarmThread thread, List<Long> delivered) {
         var metadata = new HashMap<>(Map.of(alarmKey(alarm), thread.toMetadata()));
         // A reply to a call, such as `ack`, then needs no mention.
         thread.reports().forEach(report -> metadata.put(threadKey(channel, report.message()), alarm));

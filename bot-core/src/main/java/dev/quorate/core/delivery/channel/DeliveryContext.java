@@ -26,4 +26,9 @@ public record DeliveryContext<M>(
         Clock clock,
         ChatDialect dialect,
         ChatLimits.SharedLimiters limits,
-        Executor uploadThreads) {}
+        Executor uploadThreads) {
+    DeliveryContext<M> withOutbox(Outbox other) {
+        return new DeliveryContext<>(
+                api, other, auditRecord, spool, rendering, approvers, clock, dialect, limits, uploadThreads);
+    }
+}

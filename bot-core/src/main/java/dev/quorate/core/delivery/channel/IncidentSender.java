@@ -6,7 +6,6 @@ import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,21 +13,13 @@ import java.util.function.Supplier;
 /// Sends the watch's messages to one channel. Each incident has an [AlarmThreadSender] while something of it waits.
 final class IncidentSender<M> {
 
-    /// Remembers what the channel shows of each incident.
-    interface Memory {
-        AlarmThread findAlarmThread(String alarm);
-
-        /// Notes the entries as delivered, together with the thread.
-        void storeAlarmThread(String alarm, AlarmThread thread, List<Long> delivered);
-    }
-
     private final ChatCaller<M> chatCaller;
     private final Function<String, AlarmThreadSender<M>> newSender;
     private final Map<String, AlarmThreadSender<M>> byAlarm = new LinkedHashMap<>();
 
-    IncidentSender(ChatCaller<M> chatCaller, Memory memory, FileSender<M> files, ChatRenderer<M> renderer) {
+    IncidentSender(ChatCaller<M> chatCaller, ChannelMetadata metadata, FileSender<M> files, ChatRenderer<M> renderer) {
         this.chatCaller = chatCaller;
-        newSender = alarm -> new AlarmThreadSender<>(alarm, chatCaller, memory, files, renderer);
+        newSender = alarm -> new AlarmThreadSender<>(alarm, chatCaller, metadata, files, renderer);
     }
 
     void add(OutboxEntry entry, Notice.Incident incident) {

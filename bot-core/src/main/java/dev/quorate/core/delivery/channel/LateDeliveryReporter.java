@@ -24,6 +24,7 @@ final class LateDeliveryReporter<M> {
     private static final Duration MIN_OUTAGE = Duration.ofSeconds(10);
 
     private static final String NO_THREAD = "-";
+    private static final String KEY_PREFIX = "late/";
 
     /// - `thread`: the thread that got all late lines; `-` if there were several threads, or none
     private record Delay(Instant from, Instant to, long entry, String thread) {
@@ -152,7 +153,11 @@ final class LateDeliveryReporter<M> {
         return "explained/" + chatCaller.channel() + "/" + thread;
     }
 
+    static boolean isDelayKey(String key) {
+        return key.startsWith(KEY_PREFIX);
+    }
+
     private String metadataKey() {
-        return "late/" + chatCaller.channel();
+        return KEY_PREFIX + chatCaller.channel();
     }
 }

@@ -25,7 +25,7 @@ public interface Inbox {
     /// Returns the stored deliveries that were not started, oldest first. Another bot may have stored them.
     List<IncomingMessage> unclaimed();
 
-    /// Returns the stored deliveries that are not done, oldest first. Forgets those older than DELIVERY_RETENTION.
+    /// Returns the stored deliveries that are not done, oldest first. Closes those older than DELIVERY_RETENTION.
     List<UnfinishedMessage> unfinished(Instant now);
 
     /// - `begun`: the message may already have taken effect, fully or in part

@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
+import okhttp3.ConnectionPool;
 import com.neovisionaries.ws.client.WebSocketFactory;
 import dev.quorate.chat.discord.api.CircuitBreaker;
 import dev.quorate.chat.discord.api.DiscordHttp;
@@ -65,6 +66,9 @@ public final class DiscordGateway implements AutoCloseable {
     private final Clock clock;
     private final Reconnector reconnector;
 
+    /// JDA leaves the idle connections of its HTTP client open when it ends.
+    private final ConnectionPool connections = new ConnectionPool();
+
     /// Receives the close code of the latest JDA. Each JDA has its own queue, because one that failed to log in may
     /// report its end when the next is already running.
     private BlockingQueue<Integer> closeCodes = new ArrayBlockingQueue<>(1);
@@ -92,6 +96,7 @@ public final class DiscordGateway implements AutoCloseable {
     @Override
     public void close() {
         reconnector.stop(CLOSE_TIMEOUT.plusSeconds(1));
+        connections.evictAll();
     }
 
     private static void shutDown(JDA jda) {
@@ -161,7 +166,7 @@ public final class DiscordGateway implements AutoCloseable {
                         EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
                 .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
                 .setHttpClientBuilder(
-                        DiscordHttp.clientBuilder(address.network()).addInterceptor(breaker))
+                        DiscordHttp.clientBuilder(address.network()).connectionPool(connections).addInterceptor(breaker))
                 .setSessionController(sessions)
                 .setWebsocketFactory(socketFactory())
                 .enableCache(CacheFlag.ROLE_TAGS)

@@ -31,6 +31,8 @@ final class SlackHttp {
     SlackHttp(String apiUrl, Network network) {
         var config = new SlackConfig();
         config.setMethodsEndpointUrlPrefix(apiUrl);
+        // Each kind of statistics has a thread that never ends. The general switch misses this one.
+        config.getSCIM2Config().setStatsEnabled(false);
         config.setStatsEnabled(false);
         config.setTokenExistenceVerificationEnabled(false);
         // The SDK has its own reading of HTTPS_PROXY, which knows no NO_PROXY.

@@ -24,7 +24,8 @@ final class BoltBridge {
 
     BoltBridge(Slack slack, RequestRouter router, Consumer<JsonObject> payloadListener) {
         this.payloadListener = payloadListener;
-        var config = new AppConfig();
+        // Without ours, Bolt makes an SDK of its own, whose threads never end.
+        var config = AppConfig.builder().slack(slack).build();
         app = new App(config, slack, List.of(router));
         parser = new SlackRequestParser(config);
     }
