@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
 import dev.quorate.etcd.connection.BotCertificateFiles;
@@ -60,9 +61,6 @@ record EndpointVitalsReader(
         var clients = startIfWanted(
                 parts.contains(Vitals.Part.CLIENTS),
                 () -> contents.readClientKeys(endpoint, within, ClientKeysReader::readClients));
-        var usage = startIfWanted(
-                parts.contains(Vitals.Part.USAGE),
-                () -> Optional.of(contents.readUsage(endpoint, within.minus(within.dividedBy(20)))));
         var own = BotCertificateFiles.read(access, lastFiles.get());
         lastFiles.set(Optional.of(own));
         var shakes = parts.contains(Vitals.Part.HANDSHAKE);
@@ -75,6 +73,10 @@ record EndpointVitalsReader(
             }
             return Optional.of(shakes ? probe.tryHandshake(own) : probe.tryConnect());
         });
+        // The scan computes for long, so it stays on the thread that the caller has chosen for it.
+        var usage = parts.contains(Vitals.Part.USAGE)
+                ? Optional.of(contents.readUsage(endpoint, within))
+                : Optional.<Usage>empty();
         var history = awaitPart(keys, deadline);
         return new Vitals(
                         own.credentials(),
@@ -83,7 +85,7 @@ record EndpointVitalsReader(
                         awaitPart(metrics, deadline).stream().toList())
                 .holding(new Contents(
                         awaitPart(kubernetes, deadline),
-                        awaitPart(usage, deadline),
+                        usage,
                         history,
                         awaitPart(clients, deadline),
                         awaitPart(followers, deadline)))

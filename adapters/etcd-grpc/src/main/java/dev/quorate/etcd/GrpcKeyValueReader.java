@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.etcd.connection.AuthTokens;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -77,19 +79,18 @@ class GrpcKeyValueReader implements KeyValueReader {
     @Override
     public void scan(KeyRange range, long revision, boolean withValues, KeyValueFields.Visitor visitor)
             throws IOException {
-        var request = RangeRequest.newBuilder()
-                .setKey(toBytes(range.from()))
-                .setRangeEnd(toBytes(range.end()))
-                .setRevision(revision)
-                .setKeysOnly(!withValues);
+        var pages = new PageRanges(range);
+        var request = RangeRequest.newBuilder().setRevision(revision).setKeysOnly(!withValues);
 
-        for (var hasMore = true; hasMore; ) {
+        for (var next = Optional.of(range); next.isPresent(); ) {
+            ReadDeadline.check();
+            request.setKey(toBytes(next.get().from()))
+                    .setRangeEnd(toBytes(next.get().end()));
             var page = call(() -> readPage(request));
             for (var stored : page.getKvsList()) {
                 visitor.visit(toFields(stored));
-                request.setKey(stored.getKey().concat(GrpcKeySpace.UNBOUNDED));
             }
-            hasMore = page.getMore();
+            next = pages.findNext(next.get(), page);
         }
     }
 

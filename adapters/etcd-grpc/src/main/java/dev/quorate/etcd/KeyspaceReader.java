@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -47,7 +46,6 @@ final class KeyspaceReader {
     private final GrpcDialer dialer;
     private final AuthTokens authTokens;
     private final Path directory;
-    private final Semaphore downloadPermit = new Semaphore(1);
 
     KeyspaceReader(GrpcDialer dialer, AuthTokens authTokens, Path directory) {
         this.dialer = dialer;
@@ -86,18 +84,13 @@ final class KeyspaceReader {
         }
     }
 
-    /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.
+    /// Downloads a snapshot, and scans it on the caller's thread.
     Usage readUsage(Url endpoint, Duration within) {
-        if (!downloadPermit.tryAcquire()) {
-            return new Usage.Unread("I am already reading a snapshot of it for another request");
-        }
         var deadline = GrpcDeadlines.after(within);
         try {
             return readUsage(endpoint, deadline);
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return new Usage.Unread(NoAnswerCause.of(e, endpoint, within).clause());
-        } finally {
-            downloadPermit.release();
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Makes a [ChangeSummary], in memory that does not grow with the log. Only its entries are limited to the
@@ -55,16 +56,20 @@ public final class ChangeCounter {
         sliceSeconds = Math.max(1, Math.ceilDiv(Duration.between(from, to).toSeconds(), MAX_SLICES));
     }
 
-    /// `leased` has the keys that got their lease before these changes. Changes after the time that is asked for only
+    /// `readLeased` gives the keys that got their lease before these changes. Changes after the time that is asked for
+    /// only
     /// tell whether an undo would still do anything. Those up to `afterRevision` get no entry either.
-    public void count(Changes changes, Optional<Base> base, LeasedKeys leased, long afterRevision) throws IOException {
+    public void count(Changes changes, Optional<Base> base, Supplier<LeasedKeys> readLeased, long afterRevision)
+            throws IOException {
         finders.forEach(ChangeFinder::endGroups);
         var unread = base;
 
-        for (var next = changes.next(); next.isPresent(); next = changes.next()) {
+        var next = changes.next();
+        var leased = next.isPresent() ? readLeased.get() : new LeasedKeys();
+        for (; next.isPresent(); next = changes.next()) {
             var change = next.get().change();
             if (unread.isPresent() && change.revision() > unread.get().revision()) {
-                seed(unread.get());
+                seed(unread.get(), finders.getLast()::follows);
                 unread = Optional.empty();
             }
             var at = next.get().at();
@@ -80,13 +85,15 @@ public final class ChangeCounter {
                 count(change, input.prefix(), isRestorable, at);
             }
         }
-        unread.ifPresent(this::seed);
+        // No change follows this base, so it can only tell what has become of the keys that are known.
+        if (unread.isPresent() && finders.stream().anyMatch(ChangeFinder::knowsAnyKey)) {
+            seed(unread.get(), key -> finders.stream().anyMatch(finder -> finder.knows(key)));
+        }
     }
 
-    private void seed(Base base) {
+    private void seed(Base base, Predicate<String> isNeeded) {
         finders.forEach(ChangeFinder::forgetValues);
-        base.keys()
-                .scan(finders.getLast()::follows, stored -> finders.forEach(finder -> finder.seed(stored, base.at())));
+        base.keys().scan(isNeeded, stored -> finders.forEach(finder -> finder.seed(stored, base.at())));
     }
 
     private void count(KeyChange change, String prefix, boolean isRestorable, Instant at) {

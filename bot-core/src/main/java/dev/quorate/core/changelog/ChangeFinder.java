@@ -75,6 +75,15 @@ final class ChangeFinder {
         return Stream.concat(KubernetesKeys.findAnyNamespaceKey(key).stream(), CrdKeys.findDefinitionKey(key).stream());
     }
 
+    /// Whether it has seen this key, or a plain word names it.
+    boolean knows(String key) {
+        return findState(key).isPresent() || (!wanted.isPrefix() && wanted.matches(key));
+    }
+
+    boolean knowsAnyKey() {
+        return !states.isEmpty() || !wanted.isPrefix();
+    }
+
     boolean hasWantedKey() {
         return hasWantedKey;
     }
@@ -90,8 +99,9 @@ final class ChangeFinder {
         states.values().forEach(KeyState::setAbsent);
     }
 
+    /// Once the table is full, it takes no further key, because that would push out one whose changes were seen.
     void seed(KeyValueFields stored, Instant at) {
-        if (follows(stored.name())) {
+        if ((states.size() < MAX_KEYS || states.containsKey(LeasedKeys.hash(stored.key()))) && follows(stored.name())) {
             var state = takeState(stored);
             state.set(stored, stored.modRevision());
             state.since = Optional.of(new KeyState.Since(at, false));

@@ -1,5 +1,6 @@
 package dev.quorate.core.changelog;
 
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.port.Cancellation;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class ChangeLogReader implements Closeable {
 
     public Optional<ChangeRecord> next() throws IOException {
         while (true) {
+            ReadDeadline.check();
             var next = ChangeRecordCodec.read(in);
             if (next.isEmpty()) {
                 if (isAmidRevision) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.keys.KeySelection;
 import dev.quorate.core.port.ChangeWatch;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /// Reads the changes that one member has not compacted yet, as far back as [BacklogPolicy] allows. That takes two
 /// watches: a short one shows how large the changes are.
@@ -28,6 +30,9 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     /// The history has no times, so the pause between two deletions is measured in revisions.
     private static final Duration TIME_PER_REVISION = Duration.ofMillis(200);
+    /// A revision may have hundreds of writes, and somebody waits for the answer.
+    private static final long MAX_WRITES = 100_000;
+
     /// So much is read of the keys that the history begins with.
     private static final int MAX_BASE_KEYS = 50_000;
 
@@ -40,7 +45,7 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
 
     /// Lists only the changes in `part`. `last` is the current revision. The message of an IOException is a clause for
     /// people.
-    public ChangeSummary.OfHistory summarize(ChangeQuery query, Interval part, long last, LeasedKeys leased)
+    public ChangeSummary.OfHistory summarize(ChangeQuery query, Interval part, long last, Supplier<LeasedKeys> leased)
             throws IOException {
         var policy = new BacklogPolicy();
         var earliest = Math.max(1, last - policy.maxRevisions());
@@ -50,13 +55,16 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
         if (oldest >= end) {
             throw new IOException(oldest > earliest ? "a compaction has removed that time" : OUT_OF_REACH);
         }
+        var writes = 0L;
         try (var watch = etcd.openChangeWatch(endpoint)) {
             var sample = new Backlog(watch, Math.max(oldest, last - BacklogPolicy.MIN_SAMPLE_REVISIONS), last);
             for (var next = sample.next(); next.isPresent(); next = sample.next()) {
                 policy.sample(next.get().change());
+                writes += next.get().change().isDeletion() ? 0 : 1;
             }
         }
-        var after = Math.max(oldest, last - policy.maxRevisions());
+        var fitting = Math.ceilDiv(MAX_WRITES * BacklogPolicy.MIN_SAMPLE_REVISIONS, Math.max(1, writes));
+        var after = Math.max(oldest, last - Math.min(fitting, policy.maxRevisions()));
         if (after >= end) {
             throw new IOException(OUT_OF_REACH);
         }
@@ -127,6 +135,7 @@ public record HistorySummarizer(SnapshotReader etcd, Url endpoint, Clock clock) 
 
         @Override
         public Optional<ChangeRecord.Received> next() throws IOException {
+            ReadDeadline.check();
             if (reached >= last) {
                 return Optional.empty();
             }

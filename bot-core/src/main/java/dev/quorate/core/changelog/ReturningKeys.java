@@ -2,15 +2,14 @@ package dev.quorate.core.changelog;
 
 import dev.quorate.core.cluster.ChangeLogState.Deletion;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyTable;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.database.StoredKeys;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /// Follows the keys of a mass deletion through the later changes, to see whether they come back. A key is back once
 /// anybody writes it with a value that it had before, so neither other keys nor defaults make up for it.
@@ -24,10 +23,10 @@ public final class ReturningKeys {
     private final long lastDeletion;
     private final KeyNameSet names = new KeyNameSet();
     private final KeyNameSet values = new KeyNameSet();
-    private final Set<Long> back = new HashSet<>();
+    private final KeyTable back = new KeyTable();
     /// Only the waves that were followed so far count, because a later one may take keys that were never missing
     /// before.
-    private final Set<Long> deleted = new HashSet<>();
+    private final KeyTable deleted = new KeyTable();
 
     private long lastBack;
     private long nextRevision;
@@ -66,17 +65,17 @@ public final class ReturningKeys {
             if (change.isDeletion()) {
                 back.remove(name);
                 if (isInWave(change)) {
-                    deleted.add(name);
+                    deleted.put(name, change.revision());
                 }
             } else if (deleted.contains(name) && values.contains(fields.nameAndValue())) {
-                back.add(name);
+                back.put(name, change.revision());
             } else if (change.revision() < lastDeletion) {
                 values.add(fields.nameAndValue());
             }
         }
         if (change.endsRevision()) {
             nextRevision = change.revision() + 1;
-            lastBack = !deleted.isEmpty() && 100L * back.size() >= (long) BACK_PERCENT * deleted.size()
+            lastBack = deleted.size() > 0 && 100L * back.size() >= (long) BACK_PERCENT * deleted.size()
                     ? change.revision()
                     : lastBack;
         }

@@ -3,7 +3,7 @@ package dev.quorate.core.changelog;
 import dev.quorate.core.cluster.ChangeLogState.Position;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyTable;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.database.LeasedKeys;
@@ -14,12 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -28,6 +27,9 @@ public final class SnapshotComparer {
 
     /// Most keys of a busy prefix differ between any two snapshots.
     private static final int MAX_OF_EACH_KIND = 2;
+
+    /// Stands for any value with a lease, because no plan writes or replaces those. It is the hash of no value.
+    private static final long LEASED = 4;
 
     /// The keys of a snapshot, of the change log where it breaks off, or of the live cluster.
     ///
@@ -56,8 +58,9 @@ public final class SnapshotComparer {
 
     private final KeySelection selection;
     private final Set<ChangeKind> kinds;
-    private final Map<Long, KeyState> present = new HashMap<>();
     private final List<Found> found = new ArrayList<>();
+    private KeyTable present = new KeyTable();
+    private boolean hasKeys;
 
     private SnapshotComparer(KeySelection selection, Set<ChangeKind> kinds) {
         this.selection = selection;
@@ -73,7 +76,7 @@ public final class SnapshotComparer {
         var selection = KeySelection.ofUsualContainer(wanted).orElse(KeySelection.of(wanted));
         var comparer = new SnapshotComparer(selection, query.kinds());
         var result = comparer.compare(states, isNeeded, hasTime);
-        return wanted.isPrefix() || selection.containerKey().isPresent() || !comparer.present.isEmpty()
+        return wanted.isPrefix() || selection.containerKey().isPresent() || comparer.hasKeys
                 ? result
                 : compare(query.withKeys(wanted.asPrefix()), states, isNeeded, hasTime);
     }
@@ -81,7 +84,7 @@ public final class SnapshotComparer {
     private Result compare(List<State> states, Predicate<Interval> isNeeded, BooleanSupplier hasTime)
             throws IOException {
         var intervals = new ArrayList<Interval>();
-        Map<Long, Long> values = Map.of();
+        var values = present;
         var stateOfValues = 0;
 
         for (var at = 0; at + 1 < states.size() && (intervals.isEmpty() || hasTime.getAsBoolean()); at++) {
@@ -89,8 +92,8 @@ public final class SnapshotComparer {
                     new Interval(states.get(at + 1).position(), states.get(at).position());
             if (isNeeded.test(interval)) {
                 if (intervals.isEmpty()) {
-                    values = readValues(
-                            states.getFirst(), stored -> findState(stored).set(stored, 0));
+                    present = readValues(states.getFirst(), _ -> {});
+                    values = present;
                 }
                 values = compare(
                         states.get(at + 1),
@@ -103,51 +106,54 @@ public final class SnapshotComparer {
         return new Result(found, intervals);
     }
 
-    private Map<Long, Long> readValues(State state, KeyValueFields.Visitor visitor) throws IOException {
-        var values = new HashMap<Long, Long>();
-        state.keys().scan(selection, _ -> true, stored -> {
+    private KeyTable readValues(State state, KeyValueFields.Visitor visitor) throws IOException {
+        var values = new KeyTable();
+        state.keys().scanAll(selection, stored -> {
             visitor.visit(stored);
-            values.put(LeasedKeys.hash(stored.key()), KeyState.hash(stored));
-            if (values.size() > KeyNameSet.MAX_KEYS) {
-                throw new KeyNameSet.TooManyKeys();
-            }
+            values.put(LeasedKeys.hash(stored.key()), hashValue(stored));
         });
+        hasKeys |= values.size() > 0;
         return values;
     }
 
-    /// Uses up the values of the later state, and returns those of the earlier one.
-    private Map<Long, Long> compare(State earlier, State later, Map<Long, Long> laterValues) throws IOException {
+    private static long hashValue(KeyValueFields stored) {
+        return stored.lease() == 0 ? KeyState.hash(stored) : LEASED;
+    }
+
+    /// Returns the values of the earlier state.
+    private KeyTable compare(State earlier, State later, KeyTable laterValues) throws IOException {
         var at = earlier.position().orElseThrow().at();
         var groups = new EnumMap<ChangeKind, ChangeGroup>(ChangeKind.class);
-        var values = new HashMap<Long, Long>();
+        var inBoth = new AtomicInteger();
 
-        earlier.keys().scan(selection, _ -> true, stored -> {
-            var name = LeasedKeys.hash(stored.key());
-            var before = KeyState.hash(stored);
-            var after = Objects.requireNonNullElse(laterValues.remove(name), KeyState.ABSENT);
-            values.put(name, before);
-            note(groups, stored, before, after, at);
+        var values = readValues(earlier, stored -> {
+            var after = laterValues.get(LeasedKeys.hash(stored.key()));
+            inBoth.addAndGet(after == KeyState.ABSENT ? 0 : 1);
+            note(groups, stored, hashValue(stored), after, at);
         });
-        if (!laterValues.isEmpty() && isWanted(ChangeKind.CREATED)) {
+        if (inBoth.get() < laterValues.size() && isWanted(ChangeKind.CREATED)) {
             later.keys()
                     .scan(
                             selection,
-                            key -> laterValues.containsKey(LeasedKeys.hash(StandardCharsets.ISO_8859_1.encode(key))),
-                            stored -> note(groups, stored, KeyState.ABSENT, KeyState.hash(stored), at));
+                            key -> !values.contains(LeasedKeys.hash(StandardCharsets.ISO_8859_1.encode(key))),
+                            stored -> note(groups, stored, KeyState.ABSENT, hashValue(stored), at));
         }
 
         groups.values().forEach(group -> found.add(new Found(group.toEntry(false), earlier, later)));
         return values;
     }
 
-    private void note(Map<ChangeKind, ChangeGroup> groups, KeyValueFields stored, long before, long after, Instant at)
-            throws IOException {
-        var state = findState(stored);
+    private void note(Map<ChangeKind, ChangeGroup> groups, KeyValueFields stored, long before, long after, Instant at) {
         var kind = ChangeKind.between(before != KeyState.ABSENT, after != KeyState.ABSENT);
-        var value = new KubernetesValue(stored.value());
-        if (before == after || !isWanted(kind) || stored.lease() != 0 || value.isTerminating()) {
+        if (before == after
+                || !isWanted(kind)
+                || stored.lease() != 0
+                || new KubernetesValue(stored.value()).isTerminating()) {
             return;
         }
+        var state = new KeyState();
+        state.value = present.get(LeasedKeys.hash(stored.key()));
+        state.isLeased = state.value == LEASED;
         var obstacle = ChangeEntry.findObstacle(kind, stored);
         var key = stored.name();
         // The revisions only say that other changes lie among these.
@@ -167,16 +173,5 @@ public final class SnapshotComparer {
                                         && one.entry().undo().hasCommand())
                                 .count()
                         < MAX_OF_EACH_KIND;
-    }
-
-    private KeyState findState(KeyValueFields stored) throws IOException {
-        if (present.size() == KeyNameSet.MAX_KEYS) {
-            throw new KeyNameSet.TooManyKeys();
-        }
-        return present.computeIfAbsent(LeasedKeys.hash(stored.key()), _ -> {
-            var absent = new KeyState();
-            absent.setAbsent();
-            return absent;
-        });
     }
 }

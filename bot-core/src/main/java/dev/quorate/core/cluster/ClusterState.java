@@ -87,7 +87,7 @@ public record ClusterState(
         hashes = Map.copyOf(hashes);
         endpoints = List.copyOf(endpoints);
         hosts = List.copyOf(hosts);
-        snapshots = List.copyOf(snapshots);
+        snapshots = SnapshotList.of(snapshots);
         aside = List.copyOf(aside);
     }
 
@@ -99,7 +99,7 @@ public record ClusterState(
     }
 
     public SnapshotCatalog catalog() {
-        return new SnapshotCatalog(snapshots, schedule.offSite(), schedule.changeLog(), lineage, at);
+        return SnapshotList.of(snapshots).toCatalog(schedule, lineage, at);
     }
 
     /// Returns the health derived from the views, or why none can be derived.

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 public record KeptCopies(ClusterState seen) {
+    private static final int MAX_RANKED = 200;
     private static final String PLAN_MARKER = "quorate-";
     private static final String COPY_SUFFIX = "-copy";
 
@@ -39,7 +40,8 @@ public record KeptCopies(ClusterState seen) {
     }
 
     /// Lists what can be restored, the furthest first. A replayed snapshot is soon deleted. A span's older snapshots
-    /// lead no further than its newest, unless keys were lost between them.
+    /// lead no further than its newest, unless keys were lost between them. Ranking compares each pair, so of very
+    /// many snapshots only the newest count, and those from before a loss.
     public List<RestoreReach> restores() {
         var spans = new HashSet<ChangeLogState.Span>();
         var found = new ArrayList<RestoreReach>();
@@ -50,7 +52,9 @@ public record KeptCopies(ClusterState seen) {
                     .findSpanOf(snapshot)
                     .map(spans::add)
                     .orElse(true);
-            if (isNewest || snapshot.provenance().keysLost().isPresent()) {
+            var isRanked =
+                    found.size() < MAX_RANKED || snapshot.provenance().held().isPresent();
+            if ((isNewest && isRanked) || snapshot.provenance().keysLost().isPresent()) {
                 found.add(RestoreReach.of(snapshot, seen));
             }
         }

@@ -37,7 +37,7 @@ public record Provenance(
 
     public enum Maker {
         PLAN,
-        /// A schedule. Retention deletes no other snapshot.
+        /// A schedule. Retention deletes only these, and those of plans.
         SCHEDULE,
         /// It was fetched from the off-site storage.
         FETCH,

@@ -483,7 +483,7 @@ public final class SnapshotCatalog {
     }
 
     private Stream<Snapshot> olderThan(Snapshot one) {
-        return all.stream().skip(positionOf(one) + 1L).filter(SnapshotCatalog::isTrustworthy);
+        return all.subList(positionOf(one) + 1, all.size()).stream().filter(SnapshotCatalog::isTrustworthy);
     }
 
     private int positionOf(Snapshot one) {

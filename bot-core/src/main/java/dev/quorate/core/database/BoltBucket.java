@@ -110,6 +110,7 @@ public final class BoltBucket {
     /// Returns the pages that it has read. A file whose branches share pages runs out of `budget`.
     private long walk(BoltPage page, int depth, long budget, boolean isForward, Optional<Visitor> visitor)
             throws IOException {
+        ReadDeadline.check();
         var pages = page.countPages();
         if (depth > MAX_DEPTH || pages > budget) {
             throw new CorruptFileException("its pages do not form a valid tree");

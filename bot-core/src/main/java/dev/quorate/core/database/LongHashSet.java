@@ -50,7 +50,7 @@ final class LongHashSet {
         slots = larger;
     }
 
-    private static int findSlot(long[] slots, long stored) {
+    static int findSlot(long[] slots, long stored) {
         var at = (int) stored & (slots.length - 1);
         while (slots[at] != 0 && slots[at] != stored) {
             at = (at + 1) & (slots.length - 1);

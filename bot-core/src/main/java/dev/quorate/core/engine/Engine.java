@@ -46,6 +46,7 @@ import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
@@ -130,6 +131,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final AtomicBoolean answeringBacklog = new AtomicBoolean();
     private final Set<Thread> answering = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final KeyWorkQueue keyWork;
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
     public Engine(EngineParts parts, WatchSettings watchSettings, PagingTargets paging) {
@@ -147,7 +149,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
         inboxTracker = new InboxTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);
-        var planning = new PlanFactory(parts.runbooks());
+        keyWork = new KeyWorkQueue(clock);
+        var planning = new PlanFactory(parts.runbooks(), keyWork);
         revisionTracker = new RevisionTracker(store, recorder.lineages(), clock);
         var members = new KnownMembersStore(store.outbox(), store.revisions());
         readers.forEach(members::restore);
@@ -171,7 +174,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, otherChats, expiry, clock);
         recorder.beforeChange(votes::voidWaitingPlans);
 
-        var returnedKeys = new ReturnedKeysChecker(revisionTracker, store.auditRecord(), () -> snapshots, clock);
+        var returnedKeys =
+                new ReturnedKeysChecker(revisionTracker, store.auditRecord(), () -> snapshots, keyWork, clock);
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
@@ -513,6 +517,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         rooms.queues().forEach(RunQueue::stopPolls);
         watch.close();
         threads.shutdownNow();
+        keyWork.close();
         try {
             if (!threads.awaitTermination(
                     NetworkDeadline.of(TERMINATION_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {

@@ -41,6 +41,11 @@ record ChatRequester(
         }
     }
 
+    @Override
+    public void tellOfWait(String text) {
+        handler.questions().tellOfWait(incoming, text);
+    }
+
     /// If the cluster is free, this also begins to poll its lost hosts, so that the run need not wait for them.
     @Override
     public Optional<Refusal> refuseIfBusy(ClusterState seen) throws InterruptedException {

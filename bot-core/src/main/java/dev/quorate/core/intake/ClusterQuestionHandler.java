@@ -25,6 +25,8 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.question.BriefDiagnosis;
@@ -74,6 +76,7 @@ public record ClusterQuestionHandler(
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterQuestionHandler.class);
     private static final Duration HALT_WAIT = Duration.ofSeconds(20);
+    private static final Duration CHANGES_LIMIT = Duration.ofMinutes(2);
 
     void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
         answer(incoming, command, List.of());
@@ -109,7 +112,8 @@ public record ClusterQuestionHandler(
         }
         var seen = afterBlockedRun(
                 queue,
-                observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster)));
+                observer.queuedAs(joinQueue(incoming))
+                        .observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster)));
         var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
@@ -168,15 +172,37 @@ public record ClusterQuestionHandler(
         var suffix = rooms.clusters(incoming).size() > 1 ? " on " + name : "";
         var changes = new ChangesReport(question, name, suffix, snapshots.get(), findOwnWrites(name, now));
         if (changes.hasLog()) {
-            sendReport(incoming, question, changes.read(now), name, now);
+            sendReport(incoming, question, read(changes, incoming, now), name, now);
         }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast));
         if (!changes.hasLog()) {
-            sendReport(incoming, question, addNextStep(changes.read(now), question, cluster, seen), name, now);
+            sendReport(
+                    incoming, question, addNextStep(read(changes, incoming, now), question, cluster, seen), name, now);
         } else if (!(seen.health() instanceof ClusterHealth.Clear)) {
             var outage = Report.of(List.of(Report.Row.headline(StatusHeadline.of(seen))));
             sendReport(incoming, question, addNextStep(outage, question, cluster, seen), name, now);
         }
+    }
+
+    private Report read(ChangesReport changes, IncomingMessage incoming, Instant now) throws InterruptedException {
+        try {
+            return joinQueue(incoming).run(CHANGES_LIMIT, () -> changes.read(now));
+        } catch (IOException e) {
+            return Report.of(List.of(
+                    Report.Row.headline("I did not look for changes in " + changes.cluster() + "."),
+                    Report.Row.text(IoErrorText.describe(e) + ". Ask again in a minute.")));
+        }
+    }
+
+    private KeyWorkQueue.Asker joinQueue(IncomingMessage incoming) {
+        return planning.keyWork().forPerson(text -> tellOfWait(incoming, text));
+    }
+
+    /// The notice says that more follows, so that a script does not take it for the answer.
+    void tellOfWait(IncomingMessage incoming, String text) {
+        notifier.tell(
+                incoming.place(),
+                new Notice.Reported(Report.of(List.of(Report.Row.text(text))).toBeContinued()));
     }
 
     /// Returns the ids of the plans that have written keys, by those revisions. After a loss of data, revisions repeat,

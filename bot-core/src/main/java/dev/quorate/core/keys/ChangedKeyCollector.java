@@ -5,16 +5,12 @@ import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyTable;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /// Compares the keys of two past states, and copies what it takes to put the earlier one back. It holds hashes and no
 /// values, and therefore reads the earlier state twice.
@@ -25,28 +21,23 @@ final class ChangedKeyCollector {
 
     private static final long ABSENT = 0;
 
-    /// The hashes of a key's values.
-    private record Difference(long before, long after) {
-
-        ChangeKind kind() {
-            return ChangeKind.between(before != ABSENT, after != ABSENT);
-        }
-    }
-
     private final RevertRequest request;
     private final KeySelection selection;
     private final KeyCopier copier;
 
-    /// By the hash of the key's name, as are the sets.
-    private final Map<Long, Difference> differences = new HashMap<>();
+    /// The hashes of the earlier and the later values of the keys that differ. A key leaves both once it is found in
+    /// the
+    /// cluster, so those that return are what remains of `earlier`.
+    private final KeyTable earlier = new KeyTable();
 
-    private final Set<Long> deletedLater = new HashSet<>();
-    private final Set<Long> returning = new HashSet<>();
-    private final Set<Long> overwritten = new HashSet<>();
+    private final KeyTable later = new KeyTable();
+    /// The keys that were deleted after the later state, by the hash of their name.
+    private final KeyTable deletedLater = new KeyTable();
 
+    private final KeyNameSet overwritten = new KeyNameSet();
     /// The Kubernetes objects that have changed again. Only those that are safe to write count as such, because the
     /// card offers to include them.
-    private final Set<Long> changedObjects = new HashSet<>();
+    private final KeyNameSet changedObjects = new KeyNameSet();
 
     private long asBefore;
     private long changedAgain;
@@ -59,17 +50,18 @@ final class ChangedKeyCollector {
     }
 
     KeyStager.Staged copy(KeyPattern pattern, PastKeys before, PastKeys after, PastKeys.Source now) throws IOException {
-        after.source().scan(selection, _ -> true, this::noteAfter);
-        before.source().scan(selection, _ -> true, this::noteBefore);
-        differences.values().removeIf(one -> !request.kinds().contains(one.kind()));
+        after.source().scanAll(selection, stored -> later.put(KeyNameSet.hash(stored.name()), hashValue(stored)));
+        before.source().scanAll(selection, this::noteBefore);
+        later.forEach(this::dropUnwantedCreation);
 
-        if (!differences.isEmpty()) {
+        if (earlier.size() + later.size() > 0) {
             after.source().scanLaterDeletions(selection, this::noteLaterDeletion);
-            now.scan(selection, key -> differences.containsKey(KeyNameSet.hash(key)), this::decidePresent);
-            differences.forEach(this::decideAbsent);
+            now.scan(selection, this::differs, this::decidePresent);
+            later.forEach((name, _) -> asBefore += earlier.contains(name) ? 0 : 1);
+            earlier.forEach((name, _) -> decideAbsent(name));
             before.source().scan(selection, this::isWritten, this::copyEarlierValue);
         }
-        var selected = copier.select(key -> mayPutBack(changedObjects.contains(KeyNameSet.hash(key))), false);
+        var selected = copier.select(key -> mayPutBack(changedObjects.contains(key)), false);
         var reverted = new DeletedKeys.Reverted(
                 after.revision(),
                 copier.countUndone(ChangeKind.DELETED),
@@ -80,60 +72,61 @@ final class ChangedKeyCollector {
         return copier.finish(selected, pattern, before, asBefore, Optional.of(reverted));
     }
 
-    private void noteAfter(KeyValueFields stored) throws IOException {
-        put(KeyNameSet.hash(stored.name()), new Difference(ABSENT, hashValue(stored)));
-    }
-
     private void noteBefore(KeyValueFields stored) throws IOException {
         var name = KeyNameSet.hash(stored.name());
-        var later = differences.remove(name);
-        var found = new Difference(hashValue(stored), later == null ? ABSENT : later.after());
-        if (found.before() != found.after() && request.kinds().contains(found.kind()) && copier.accepts(stored)) {
-            put(name, found);
+        var before = hashValue(stored);
+        var after = later.get(name);
+        var kind = ChangeKind.between(true, after != ABSENT);
+        if (before != after && request.kinds().contains(kind) && copier.accepts(stored)) {
+            earlier.put(name, before);
+        } else {
+            later.remove(name);
         }
     }
 
-    private void put(long name, Difference difference) throws IOException {
-        differences.put(name, difference);
-        if (differences.size() > KeyNameSet.MAX_KEYS) {
-            throw new KeyNameSet.TooManyKeys();
+    private void dropUnwantedCreation(long name, long after) {
+        if (!request.kinds().contains(ChangeKind.between(earlier.contains(name), after != ABSENT))) {
+            later.remove(name);
         }
+    }
+
+    private boolean differs(String key) {
+        var name = KeyNameSet.hash(key);
+        return earlier.contains(name) || later.contains(name);
     }
 
     private void decidePresent(KeyValueFields present) throws IOException {
         var name = KeyNameSet.hash(present.name());
-        var difference = Objects.requireNonNull(differences.remove(name));
+        var before = earlier.remove(name);
+        var after = later.remove(name);
         var value = hashValue(present);
         var isObject = new KubernetesValue(present.value()).isObject();
-        var hasChangedAgain = value != difference.after() || deletedLater.contains(name);
+        var hasChangedAgain = value != after || deletedLater.contains(name);
 
-        if (value == difference.before()) {
+        if (value == before) {
             asBefore++;
-        } else if (difference.before() == ABSENT && isObject) {
+        } else if (before == ABSENT && isObject) {
             createdObjects++;
         } else if (copier.accepts(present) && (isObject || mayPutBack(hasChangedAgain))) {
             copier.addReplaced(present);
-            if (difference.before() != ABSENT) {
-                overwritten.add(name);
+            if (before != ABSENT) {
+                overwritten.add(present.name());
             }
             if (isObject && hasChangedAgain) {
-                changedObjects.add(name);
+                changedObjects.add(present.name());
             }
         }
     }
 
-    private void noteLaterDeletion(String key) {
-        var name = KeyNameSet.hash(key);
-        if (differences.containsKey(name)) {
-            deletedLater.add(name);
+    private void noteLaterDeletion(KeyValueFields deleted) throws IOException {
+        if (differs(deleted.name())) {
+            deletedLater.put(KeyNameSet.hash(deleted.name()), 1);
         }
     }
 
-    private void decideAbsent(long name, Difference difference) {
-        if (difference.before() == ABSENT) {
-            asBefore++;
-        } else if (mayPutBack(difference.after() != ABSENT || deletedLater.contains(name))) {
-            returning.add(name);
+    private void decideAbsent(long name) {
+        if (!mayPutBack(later.contains(name) || deletedLater.contains(name))) {
+            earlier.remove(name);
         }
     }
 
@@ -143,12 +136,11 @@ final class ChangedKeyCollector {
     }
 
     private boolean isWritten(String key) {
-        var name = KeyNameSet.hash(key);
-        return returning.contains(name) || overwritten.contains(name);
+        return earlier.contains(KeyNameSet.hash(key)) || overwritten.contains(key);
     }
 
     private void copyEarlierValue(KeyValueFields stored) throws IOException {
-        if (returning.contains(KeyNameSet.hash(stored.name()))) {
+        if (earlier.contains(KeyNameSet.hash(stored.name()))) {
             copier.addAbsent(stored);
         } else {
             copier.addReplacement(stored);

@@ -1,5 +1,6 @@
 package dev.quorate.core.keys;
 
+import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
@@ -31,6 +32,16 @@ public record HistoryKeySource(KeyValueReader etcd, long revision) implements Pa
             }
         });
         fetch(neighbors, collector);
+    }
+
+    /// One pass is enough, unless the selection is a namespace or a CRD, whose objects lie among many others.
+    @Override
+    public void scanAll(KeySelection selection, KeyValueFields.Visitor visitor) throws IOException {
+        if (selection.containerKey().isPresent()) {
+            scan(selection, _ -> true, visitor);
+        } else {
+            etcd.scan(KeyRange.of(selection.pattern()), revision, true, visitor);
+        }
     }
 
     private void fetch(SequencedSet<String> neighbors, PastKeys.Collector collector) throws IOException {

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -40,8 +39,13 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
             });
         }
 
-        /// Names the selected keys that were deleted afterwards, as far as this source knows.
-        default void scanLaterDeletions(KeySelection selection, Consumer<String> deleted) throws IOException {}
+        /// Visits each selected key with its value.
+        default void scanAll(KeySelection selection, KeyValueFields.Visitor visitor) throws IOException {
+            scan(selection, _ -> true, visitor);
+        }
+
+        /// Visits the selected keys that were deleted afterwards, as far as this source knows.
+        default void scanLaterDeletions(KeySelection selection, KeyValueFields.Visitor deleted) throws IOException {}
     }
 
     public interface Collector {

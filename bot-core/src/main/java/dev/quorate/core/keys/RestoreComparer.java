@@ -3,23 +3,23 @@ package dev.quorate.core.keys;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyTable;
 import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.database.StoredKeys;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Compares the keys and values of a restore with those that the cluster serves. It holds only hashes, of at most
-/// [KeyNameSet#MAX_KEYS] keys, and gives up after `limit`.
-public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
+/// [KeyNameSet#MAX_KEYS] keys.
+public record RestoreComparer(EtcdReader etcd) {
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
 
     /// What the restore would do to the cluster's keys.
     ///
@@ -35,11 +35,6 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
         public static final Overlap NONE = new Overlap(0, Long.MAX_VALUE);
     }
 
-    /// The comparison took longer than its limit.
-    public static final class TooSlow extends IOException {
-        private static final long serialVersionUID = 1;
-    }
-
     public static PastKeys keysIn(Path snapshot, long revision) {
         return new PastKeys(
                 revision,
@@ -51,9 +46,9 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
     }
 
     public Difference compare(PastKeys past, Url endpoint, Overlap overlap) throws IOException {
-        var counter = new Counter(clock, clock.elapsed().plus(limit), overlap);
+        var counter = new Counter(overlap);
         past.source().scan(KeySelection.of(KeyPattern.ALL), counter);
-        try (var reader = etcd.openKeyReader(endpoint, limit)) {
+        try (var reader = etcd.openKeyReader(endpoint, PAGE_TIMEOUT)) {
             reader.scan(KeyRange.of(KeyPattern.ALL), KeyValueReader.NOW, true, counter::countPresent);
         }
         return counter.toDifference();
@@ -62,10 +57,8 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
     private static final class Counter implements PastKeys.Collector {
         private final KeyNameSet names = new KeyNameSet();
         private final KeyNameSet values = new KeyNameSet();
-        private final Map<Long, Long> versions = new HashMap<>();
+        private final KeyTable nextVersions = new KeyTable();
         private final KeyNameSet unleased = new KeyNameSet();
-        private final Clock clock;
-        private final Duration deadline;
         private final Overlap overlap;
         private long returned;
         private long changed;
@@ -73,9 +66,7 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
         private long missed;
         private boolean hasUnleased;
 
-        Counter(Clock clock, Duration deadline, Overlap overlap) {
-            this.clock = clock;
-            this.deadline = deadline;
+        Counter(Overlap overlap) {
             this.overlap = overlap;
         }
 
@@ -87,11 +78,11 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
         /// Each key of the restore counts as absent until the cluster shows it.
         @Override
         public void take(KeyValueFields past) throws IOException {
-            requireTime();
+            ReadDeadline.check();
             names.add(past.name());
             values.add(past.nameAndValue());
             if (!overlap.equals(Overlap.NONE)) {
-                versions.put(withCreation(past), past.version());
+                nextVersions.put(withCreation(past), past.version() + 1);
             }
             returned++;
             if (past.lease() == 0) {
@@ -102,7 +93,7 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
         }
 
         void countPresent(KeyValueFields now) throws IOException {
-            requireTime();
+            ReadDeadline.check();
             if (!names.contains(now.name())) {
                 removed++;
                 missed += now.lease() == 0 && now.createRevision() <= overlap.sharedUpTo() ? 1 : 0;
@@ -111,19 +102,14 @@ public record RestoreComparer(EtcdReader etcd, Clock clock, Duration limit) {
             returned--;
             var isSame = values.contains(now.nameAndValue());
             changed += isSame ? 0 : 1;
-            var isUpdated = now.modRevision() > overlap.updatedAfter()
-                    && now.version() > versions.getOrDefault(withCreation(now), Long.MAX_VALUE);
+            var nextVersion = nextVersions.get(withCreation(now));
+            var isUpdated =
+                    now.modRevision() > overlap.updatedAfter() && nextVersion > 0 && now.version() >= nextVersion;
             missed -= (isSame || isUpdated) && unleased.contains(now.name()) ? 1 : 0;
         }
 
         Difference toDifference() {
             return new Difference(returned, changed, removed, hasUnleased && missed == 0);
-        }
-
-        private void requireTime() throws TooSlow {
-            if (clock.elapsed().compareTo(deadline) > 0) {
-                throw new TooSlow();
-            }
         }
 
         private static long withCreation(KeyValueFields key) {

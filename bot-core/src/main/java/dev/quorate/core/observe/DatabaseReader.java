@@ -14,8 +14,12 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.port.KeyWorkQueue;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,12 +44,10 @@ record DatabaseReader(ClusterReader cluster) {
     private static final long MAX_BYTES_FOR_PLAN = 2560L << 20;
 
     /// Adds the metrics, and what fills the database if that can be read while a plan is made.
-    ClusterState withUsageIfQuick(ClusterState seen) throws InterruptedException {
+    ClusterState withUsageIfQuick(ClusterState seen, KeyWorkQueue.Asker keyWork) throws InterruptedException {
         var sampled = withMetrics(seen);
-        return chooseUsageSource(sampled)
-                .filter(one -> one.fileBytes() <= MAX_BYTES_FOR_PLAN)
-                .map(one -> withUsage(one, PLAN_DEADLINE))
-                .orElse(sampled);
+        var source = chooseUsageSource(sampled).filter(one -> one.fileBytes() <= MAX_BYTES_FOR_PLAN);
+        return source.isPresent() ? withUsage(source.get(), PLAN_DEADLINE, keyWork) : sampled;
     }
 
     /// Adds the metrics of the members that answer, if some unit does not show its quota.
@@ -101,11 +103,10 @@ record DatabaseReader(ClusterReader cluster) {
     }
 
     /// Adds what fills the database, unless a snapshot would be in the way of a run or a defragmentation.
-    ClusterState withUsage(ClusterState seen) throws InterruptedException {
+    ClusterState withUsage(ClusterState seen, KeyWorkQueue.Asker keyWork) throws InterruptedException {
         var sampled = withMetrics(seen);
-        return chooseUsageSource(sampled)
-                .map(one -> withUsage(one, ANSWER_DEADLINE))
-                .orElse(sampled);
+        var source = chooseUsageSource(sampled);
+        return source.isPresent() ? withUsage(source.get(), ANSWER_DEADLINE, keyWork) : sampled;
     }
 
     /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
@@ -161,12 +162,25 @@ record DatabaseReader(ClusterReader cluster) {
                 : Optional.empty();
     }
 
-    private ClusterState withUsage(MemberDatabase source, Duration deadline) {
-        return withContents(source.seen(), source.endpoint(), Vitals.Part.USAGE, deadline);
+    private ClusterState withUsage(MemberDatabase source, Duration deadline, KeyWorkQueue.Asker keyWork)
+            throws InterruptedException {
+        try {
+            return keyWork.run(
+                    deadline, () -> withContents(source.seen(), source.endpoint(), Vitals.Part.USAGE, deadline));
+        } catch (IOException e) {
+            var unread = Optional.<Usage>of(new Usage.Unread(IoErrorText.describe(e)));
+            return withContents(source.seen(), source.endpoint(), new Contents(Optional.empty(), unread));
+        }
     }
 
     private ClusterState withContents(ClusterState seen, Url endpoint, Vitals.Part part, Duration deadline) {
-        var read = cluster.etcd().readVitals(endpoint, Set.of(part), deadline).contents();
+        return withContents(
+                seen,
+                endpoint,
+                cluster.etcd().readVitals(endpoint, Set.of(part), deadline).contents());
+    }
+
+    private static ClusterState withContents(ClusterState seen, Url endpoint, Contents read) {
         var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
         var completed = known.holding(known.contents().completedBy(read));
         return read.equals(Contents.UNKNOWN) ? seen : withVitals(seen, List.of(Map.entry(endpoint, completed)));

@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.KeyWorkQueue;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -40,10 +41,21 @@ public final class Observer {
 
     private final Clock clock;
     private final HashCache hashCache;
+    private final KeyWorkQueue.Asker keyWork;
 
     public Observer(Clock clock) {
+        this(clock, new HashCache(clock), new KeyWorkQueue(clock).ifIdle());
+    }
+
+    private Observer(Clock clock, HashCache hashCache, KeyWorkQueue.Asker keyWork) {
         this.clock = clock;
-        hashCache = new HashCache(clock);
+        this.hashCache = hashCache;
+        this.keyWork = keyWork;
+    }
+
+    /// A bot needs this for [Detail#USAGE], which reads all keys.
+    public Observer queuedAs(KeyWorkQueue.Asker asker) {
+        return new Observer(clock, hashCache, asker);
     }
 
     public ClusterState observe(ClusterReader cluster, Purpose purpose) throws InterruptedException {
@@ -184,7 +196,7 @@ public final class Observer {
                 : withPast;
 
         if (details.contains(Detail.USAGE)) {
-            return new DatabaseReader(cluster).withUsage(seen);
+            return new DatabaseReader(cluster).withUsage(seen, keyWork);
         }
         var hashed = details.contains(Detail.HASHES) ? hashCache.addHashesIfCheap(cluster, seen) : seen;
         return details.contains(Detail.ALL_STORED_DATA) ? new KeyComparer(cluster.etcd()).addOwnKeys(hashed) : hashed;
@@ -211,7 +223,7 @@ public final class Observer {
         if (needsUsage
                 || runbook.details().contains(Detail.DATABASES)
                 || SplitBrain.detect(seen).isPresent()) {
-            read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.withMetrics(seen);
+            read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen, keyWork) : databases.withMetrics(seen);
         } else if (runbook.touchesMembers()) {
             read = databases.withFollowers(databases.withQuotaMetrics(databases.withClusterVersion(seen)));
         }

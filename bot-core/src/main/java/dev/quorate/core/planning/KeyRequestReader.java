@@ -4,14 +4,17 @@ import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.Interval;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DeletedKeys;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.KeysUnavailable;
@@ -24,6 +27,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
@@ -37,7 +41,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Reads the keys that `restore keys` or `revert keys` names, so that its runbook can plan from their counts.
-record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch watch, RunRecorder recorder) {
+record KeyRequestReader(
+        SnapshotProvider snapshots,
+        ClusterReader cluster,
+        Watch watch,
+        RunRecorder recorder,
+        KeyWorkQueue.Asker keyWork) {
+    /// A snapshot may first have to be fetched from the off-site storage.
+    private static final Duration LIMIT = Duration.ofMinutes(20);
 
     private static final Duration READ_DEADLINE = Duration.ofSeconds(15);
 
@@ -56,7 +67,8 @@ record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch
     }
 
     /// Reads nothing for another request, or for a cluster that the runbook refuses anyway.
-    Result read(ParsedCommand.PlanRequest request, ClusterState seen, Consumer<String> progress) {
+    Result read(ParsedCommand.PlanRequest request, ClusterState seen, Consumer<String> progress)
+            throws InterruptedException {
         if (!isNeededFor(request)
                 || !(seen.health() instanceof ClusterHealth.Clear health)
                 || !health.isAll(Generation.V3)
@@ -72,7 +84,23 @@ record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch
         var wanted = RevertRequest.of(ask).inOrder(seen.at());
         var isRevert = request.runbook().equals(REVERT_KEYS);
 
-        try (var etcd = cluster.etcd().openKeyReader(endpoint.get(), READ_DEADLINE)) {
+        try {
+            return keyWork.run(LIMIT, () -> stage(wanted, isRevert, endpoint.get(), health.id(), seen, progress));
+        } catch (IOException e) {
+            return new Refused(toRefusal(
+                    e, "I did not plan to " + (isRevert ? "revert" : "restore") + " keys in " + seen.name() + "."));
+        }
+    }
+
+    private Read stage(
+            RevertRequest wanted,
+            boolean isRevert,
+            Url endpoint,
+            ClusterId id,
+            ClusterState seen,
+            Consumer<String> progress)
+            throws IOException {
+        try (var etcd = cluster.etcd().openKeyReader(endpoint, READ_DEADLINE)) {
             var words = isRevert ? wanted.command().typed() : wanted.keys().word() + " " + wanted.from();
             var staged = snapshots.stageKeys(
                     seen.name(),
@@ -80,7 +108,7 @@ record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch
                             wanted.keys(),
                             words,
                             isRevert,
-                            health.id(),
+                            id,
                             etcd,
                             time -> watch.findRevisionAt(seen.name(), time),
                             progress),
@@ -89,9 +117,6 @@ record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch
             var keys =
                     wanted.from().equalsIgnoreCase("latest") ? warnOfNewerValues(staged.keys(), seen) : staged.keys();
             return new Read(seen.with(seen.exam().withDeletedKeys(keys)), listNames(staged));
-        } catch (IOException e) {
-            return new Refused(toRefusal(
-                    e, "I did not plan to " + (isRevert ? "revert" : "restore") + " keys in " + seen.name() + "."));
         }
     }
 
@@ -153,7 +178,8 @@ record KeyRequestReader(SnapshotProvider snapshots, ClusterReader cluster, Watch
         return switch (failure) {
             case KeysUnavailable known ->
                 new Refusal(RefusalCode.DATA_UNUSABLE, what, String.valueOf(known.getMessage()), known.instead());
-            case KeyNameSet.TooManyKeys _ ->
+            case KeyWorkQueue.Busy _ -> new Refusal(RefusalCode.BOT_UNAVAILABLE, what, why, "Ask again in a minute.");
+            case KeyNameSet.TooManyKeys _, ReadDeadline.Passed _ ->
                 new Refusal(RefusalCode.INVALID_ARGUMENT, what, why, KeyStager.NARROW_REQUEST);
             case KeyValueReader.Unanswered _ ->
                 new Refusal(RefusalCode.CLUSTER_UNREACHABLE, what, why, Remedy.diagnose());

@@ -40,9 +40,9 @@ record ObservedRequest(RequestPlanner bot, Requester requester, RequestedSnapsho
     }
 
     /// Counts nothing for an unknown person, whose preview has only the snapshot that a replay would start from.
-    Plan addKeyCounts(Plan plan, ClusterState seen) {
+    Plan addKeyCounts(Plan plan, ClusterState seen) throws InterruptedException {
         return requester.person().isPresent()
-                ? new RestoreKeyCounter(requester.cluster().etcd(), bot.clock()).addTo(plan, seen)
+                ? new RestoreKeyCounter(requester.cluster().etcd(), bot.joinQueue(requester)).addTo(plan, seen)
                 : plan;
     }
 

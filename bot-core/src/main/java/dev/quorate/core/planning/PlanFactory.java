@@ -17,11 +17,12 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.KeyWorkQueue;
 import java.util.List;
 import java.util.Optional;
 
 /// What is decided about a request from an observation alone, for a person's request and for the advisor's alike.
-public record PlanFactory(List<Runbook> runbooks) {
+public record PlanFactory(List<Runbook> runbooks, KeyWorkQueue keyWork) {
     public PlanFactory {
         runbooks = List.copyOf(runbooks);
     }
@@ -33,8 +34,9 @@ public record PlanFactory(List<Runbook> runbooks) {
 
     /// Returns a planner for the advice in one answer. It reads the facts that a runbook asks for.
     public Planner plannerForAdvice(ClusterReader cluster, Clock clock, Purpose.Effort effort) {
-        AdvicePlanner.FactReader reader = (runbook, seen) ->
-                new Observer(clock).observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
+        AdvicePlanner.FactReader reader = (runbook, seen) -> new Observer(clock)
+                .queuedAs(keyWork.ifIdle())
+                .observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
         return new AdvicePlanner(runbooks, cluster.inventory(), Optional.of(reader));
     }
 

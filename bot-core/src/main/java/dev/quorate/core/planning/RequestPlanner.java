@@ -19,11 +19,13 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -82,7 +84,20 @@ public record RequestPlanner(
         }
     }
 
+    /// Planning may decrypt, replay and hash gigabytes, so it has a platform thread.
     public Result plan(Requester requester) throws InterruptedException {
+        try {
+            return planning.keyWork().runBeside(() -> obtainAndPlan(requester));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    KeyWorkQueue.Asker joinQueue(Requester requester) {
+        return planning.keyWork().forPerson(requester::tellOfWait);
+    }
+
+    private Result obtainAndPlan(Requester requester) throws InterruptedException {
         // Get the snapshot before the observation, which must be fresh when the plan is posted.
         return switch (RequestedSnapshot.obtain(snapshots.get(), requester)) {
             case SnapshotProvider.Failed(var refusal) -> new Declined(refusal);
@@ -102,7 +117,7 @@ public record RequestPlanner(
             return refuse(request, busy.get(), observed);
         }
         var withPast = addPast.apply(observed);
-        var keys = new KeyRequestReader(snapshots.get(), cluster, watch, recorder);
+        var keys = new KeyRequestReader(snapshots.get(), cluster, watch, recorder, joinQueue(requester));
         return switch (keys.read(command, withPast, requester::tellProgress)) {
             case KeyRequestReader.Refused(var refusal) -> refuse(request, refusal, withPast);
             case KeyRequestReader.Read(var seen, var keyNames) -> runPasses(request, runbook, seen, keyNames);
@@ -122,7 +137,12 @@ public record RequestPlanner(
         var asker = request.requester().person().map(Person::name).orElse("nobody");
         var ask = new Ask(command.runbook(), seen.name(), slots, command.reason(), asker);
         var complete = addSourceLogs(
-                ask, runbook, cluster, new Observer(clock).observe(cluster, new Purpose.PlanCompletion(seen, runbook)));
+                ask,
+                runbook,
+                cluster,
+                new Observer(clock)
+                        .queuedAs(joinQueue(request.requester()))
+                        .observe(cluster, new Purpose.PlanCompletion(seen, runbook)));
         var question = request.snapshot().askAboutLatest(complete);
         if (question.isPresent()) {
             return new Declined(question.get());

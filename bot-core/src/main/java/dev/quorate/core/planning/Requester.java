@@ -23,6 +23,9 @@ public interface Requester {
 
     void tellProgress(String text);
 
+    /// Unlike progress, this also reaches a terminal.
+    void tellOfWait(String text);
+
     /// Refuses if a run is under way on the same etcd, under another entry of the configuration.
     Optional<Refusal> refuseIfBusy(ClusterState seen) throws InterruptedException;
 

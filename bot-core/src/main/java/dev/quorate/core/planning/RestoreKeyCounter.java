@@ -5,47 +5,51 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.KeyWorkQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /// Says on the card of a restore over a serving cluster what it does to the keys.
-record RestoreKeyCounter(EtcdReader etcd, Clock clock) {
+record RestoreKeyCounter(EtcdReader etcd, KeyWorkQueue.Asker keyWork) {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String UNCOUNTED = " how many keys this restore brings back, changes and removes";
 
     /// Returns any other plan as it is.
-    Plan addTo(Plan plan, ClusterState seen) {
+    Plan addTo(Plan plan, ClusterState seen) throws InterruptedException {
         var file = plan.actions(Action.SendSnapshot.class).findFirst();
         if (file.isEmpty() || !(seen.health() instanceof ClusterHealth.Clear health)) {
             return plan;
         }
-        var words = seen.findHealthyVoter(health)
-                .map(endpoint -> describe(Path.of(file.get().fileName()), endpoint))
-                .orElse("I could not count" + UNCOUNTED + ".");
+        var endpoint = seen.findHealthyVoter(health);
+        var words = endpoint.isPresent()
+                ? describe(Path.of(file.get().fileName()), endpoint.get())
+                : "I could not count" + UNCOUNTED + ".";
         return plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.REVISIONS, words)));
     }
 
-    private String describe(Path snapshot, Url endpoint) {
+    private String describe(Path snapshot, Url endpoint) throws InterruptedException {
         try {
-            var keys = new RestoreComparer(etcd, clock, LIMIT)
-                    .compare(RestoreComparer.keysIn(snapshot, 0), endpoint, RestoreComparer.Overlap.NONE);
+            var keys = keyWork.run(
+                    LIMIT,
+                    () -> new RestoreComparer(etcd)
+                            .compare(RestoreComparer.keysIn(snapshot, 0), endpoint, RestoreComparer.Overlap.NONE));
             return "This restore brings back " + Amounts.count(keys.returned(), "key") + ", changes " + keys.changed()
                     + " and removes " + keys.removed() + ".";
-        } catch (RestoreComparer.TooSlow _) {
+        } catch (ReadDeadline.Passed _) {
             return "I could not count in " + LIMIT.toSeconds() + " s" + UNCOUNTED + ".";
         } catch (KeyNameSet.TooManyKeys _) {
             return "I could not count" + UNCOUNTED + ", because it has over " + KeyNameSet.MAX_KEYS + " keys.";
-        } catch (KeyValueReader.Unanswered e) {
+        } catch (KeyValueReader.Unanswered | KeyWorkQueue.Busy e) {
             return "I could not count" + UNCOUNTED + ": " + IoErrorText.describe(e) + ".";
         } catch (IOException _) {
             return "I could not count" + UNCOUNTED + ".";

@@ -13,6 +13,7 @@ import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -53,11 +53,15 @@ public final class ReturnedKeysChecker {
     private final Clock clock;
     private final Map<ClusterName, Duration> pausedUntil = new ConcurrentHashMap<>();
 
-    /// Each comparison needs memory for the hashes of its keys.
-    private final Semaphore slots = new Semaphore(2);
+    private final KeyWorkQueue keyWork;
 
     public ReturnedKeysChecker(
-            RevisionTracker tracker, AuditRecord audit, Supplier<SnapshotProvider> snapshots, Clock clock) {
+            RevisionTracker tracker,
+            AuditRecord audit,
+            Supplier<SnapshotProvider> snapshots,
+            KeyWorkQueue keyWork,
+            Clock clock) {
+        this.keyWork = keyWork;
         this.tracker = tracker;
         this.audit = audit;
         this.snapshots = snapshots;
@@ -80,7 +84,7 @@ public final class ReturnedKeysChecker {
         var reach = new MissingDataRestores(Survey.of(seen))
                 .findToCompare()
                 .filter(best -> open.includes(best, seen) && seen.catalog().isOnDisk(best.snapshot()));
-        if (reach.isEmpty() || seen.findHealthyVoter(health).isEmpty() || !slots.tryAcquire()) {
+        if (reach.isEmpty() || seen.findHealthyVoter(health).isEmpty()) {
             return seen;
         }
         pausedUntil.put(seen.name(), began.plus(LIMIT));
@@ -96,24 +100,28 @@ public final class ReturnedKeysChecker {
         var began = clock.elapsed();
         try {
             var open = seen.lineage().continuity().openBreak().orElseThrow();
-            var comparer = new RestoreComparer(cluster.etcd(), clock, LIMIT);
+            var comparer = new RestoreComparer(cluster.etcd());
             var endpoint = seen.findHealthyVoter(health).orElseThrow();
             // Under the old id, a later write may just as well have come on top of an older value.
             var overlap = new RestoreComparer.Overlap(
                     Math.min(reach.revision(), open.fork().firstLost() - 1),
                     health.id().equals(open.lost().cluster()) ? Long.MAX_VALUE : reach.revision());
             var plans = listLaterPlans(reach, open, seen.name());
-            var keys = read(reach, seen, past -> comparer.compare(past.after(plans), endpoint, overlap));
+            var keys = keyWork.ifIdle()
+                    .run(
+                            LIMIT,
+                            () -> read(reach, seen, past -> comparer.compare(past.after(plans), endpoint, overlap)));
             if (keys.isPresent() && keys.get().isNeedless()) {
                 tracker.noteShared(cluster.inventory(), open, reach);
                 return true;
             }
         } catch (IOException | AuditRecord.StoreException e) {
             LOG.info("the keys of {} were not compared: {}", seen.name(), e.toString());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } finally {
             var pause = clock.elapsed().minus(began).multipliedBy(PAUSE_FACTOR);
             pausedUntil.put(seen.name(), clock.elapsed().plus(Collections.min(List.of(pause, LIMIT))));
-            slots.release();
         }
         return false;
     }

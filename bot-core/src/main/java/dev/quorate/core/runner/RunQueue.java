@@ -201,21 +201,22 @@ public final class RunQueue {
         return poller;
     }
 
-    /// Runs the plan in a thread of its own.
+    /// Runs the plan in a platform thread of its own, because hashing its files would keep a carrier from the votes.
     public synchronized void execute(Permit permit, RunId run) {
         var absent = takePoller(RunObserver.lostHosts(permit.plan()));
         absent.limitTo(Optional.empty());
         var runner = new PlanRunner(permit, run, ports, cluster, absent, context);
         var planned = permit.plan().fingerprint();
-        runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
-            cluster.names().pinNames(planned);
-            try {
-                runner.execute();
-            } finally {
-                cluster.names().unpinNames();
-                returnedHosts.checkSoon();
-            }
-        }));
+        runnerThread =
+                Optional.of(Thread.ofPlatform().daemon().name("run-" + run).start(() -> {
+                    cluster.names().pinNames(planned);
+                    try {
+                        runner.execute();
+                    } finally {
+                        cluster.names().unpinNames();
+                        returnedHosts.checkSoon();
+                    }
+                }));
     }
 
     /// Stops etcd on the retired hosts that have come back, if a check is due. `announce` gets the reports.

@@ -7,6 +7,7 @@ import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.ChangeRecord;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.IoErrorText;
@@ -131,6 +132,7 @@ final class ChangeLogReading implements AutoCloseable {
         var paths = new ArrayList<Path>();
         for (var file : files) {
             cancel.throwIfCanceled();
+            ReadDeadline.check();
             load(file).ifPresent(paths::add);
         }
         readers.add(new ChangeLogReader(paths, firstRevision, cancel));

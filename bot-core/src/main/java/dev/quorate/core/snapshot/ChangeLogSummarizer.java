@@ -61,7 +61,7 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
     private void count(ChangeCounter counter, ChangeCounter.Changes changes, Optional<Snapshot> base, long oldest)
             throws IOException {
         var onDisk = base.filter(index.catalogWithoutRecord()::isOnDisk);
-        counter.count(changes, onDisk.map(this::toBase), index.readLeasedKeys(base), oldest);
+        counter.count(changes, onDisk.map(this::toBase), () -> index.readLeasedKeys(base), oldest);
     }
 
     private ChangeCounter.Base toBase(Snapshot snapshot) {

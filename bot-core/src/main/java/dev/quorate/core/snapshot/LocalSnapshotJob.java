@@ -1,9 +1,7 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
@@ -15,11 +13,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -37,7 +33,7 @@ final class LocalSnapshotJob {
     private final SnapshotPorts ports;
     private final SnapshotSchedule schedule;
     private final Clock clock;
-    private final Supplier<Set<String>> snapshotsInUse;
+    private final SnapshotPruner pruner;
     private final SnapshotNotifier notifier;
     private final ScheduledSnapshotTaker taker;
     private final Optional<ChangeLogJob> changeLog;
@@ -57,7 +53,7 @@ final class LocalSnapshotJob {
         this.index = index;
         this.changeLog = changeLog;
         this.schedule = schedule;
-        this.snapshotsInUse = snapshotsInUse;
+        pruner = new SnapshotPruner(index, snapshotsInUse);
         this.notifier = notifier;
         ports = index.ports();
         clock = index.clock();
@@ -99,11 +95,11 @@ final class LocalSnapshotJob {
             if (isNew) {
                 recheckNextOlder(cancel);
             }
-            recordRetentionHolds();
+            pruner.recordHolds(notifier::reportHold);
             if (changeLog.isPresent()) {
                 changeLog.get().testReplay(cancel);
             }
-            prune(cancel);
+            pruner.prune(notifier::reportHold, cancel);
             notifier.reportRecovery(Fault.FOLDER, notifier.text().folderWorks());
         } catch (Cancellation.Preempted e) {
             LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
@@ -224,33 +220,6 @@ final class LocalSnapshotJob {
         }
     }
 
-    /// Writes down what the catalog has found, before the snapshots that show it are deleted.
-    private void recordRetentionHolds() throws IOException {
-        var catalog = index.catalog();
-        var losses = new HashSet<Provenance.KeysLost>();
-        for (var file : ports.folder().snapshots().reversed()) {
-            var found = catalog.findByName(file.fileName()).orElse(file);
-            if (file.provenance().fillGapsFrom(found.provenance()).equals(file.provenance())) {
-                continue;
-            }
-            index.updateMetadata(file, noted -> noted.fillGapsFrom(found.provenance()));
-            var isNewHold = file.provenance().held().isEmpty()
-                    && found.provenance().held().isPresent();
-            var keysLost = found.provenance().keysLost();
-            if (isNewHold && keysLost.map(losses::add).orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
-                notifier.reportHold(found);
-            }
-        }
-    }
-
-    private void prune(Cancellation cancel) throws IOException {
-        for (var file : listOldestFirst(ExpiredSnapshotFinder::findExpired)) {
-            cancel.throwIfCanceled();
-            index.delete(file);
-            LOG.info("deleted {}", file.path());
-        }
-    }
-
     /// Frees this many bytes by deleting the oldest snapshots that only a tier keeps. It deletes none if all of them
     /// would not be enough. Any thread may call it.
     void makeRoom(long missingBytes) throws IOException {
@@ -259,7 +228,7 @@ final class LocalSnapshotJob {
         }
         var chosen = new ArrayList<Snapshot>();
         var freed = 0L;
-        for (var file : listOldestFirst(ExpiredSnapshotFinder::findDispensable)) {
+        for (var file : pruner.listOldestFirst((finder, known) -> finder.findDispensable(known, schedule))) {
             if (freed < missingBytes) {
                 chosen.add(file);
                 freed += file.bytes();
@@ -277,17 +246,5 @@ final class LocalSnapshotJob {
                         chosen.stream().map(file -> "`" + file.fileName() + "`").toList()) + ".\nNow "
                 + ports.folder().space().describeFree() + ". Free more space there, or lower `keep`."
                 + " `snapshots` lists what can still be restored.");
-    }
-
-    /// What the off-site storage says can keep a file here, but never make it go.
-    private List<Snapshot> listOldestFirst(BiFunction<ExpiredSnapshotFinder, ClusterState, Set<String>> rule) {
-        var onDisk = index.diskCatalog();
-        var finder = new ExpiredSnapshotFinder(
-                schedule, one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
-        var here = rule.apply(finder, index.filesAlone());
-        var everywhere = rule.apply(finder, index.withoutObservation());
-        return onDisk.all().reversed().stream()
-                .filter(file -> here.contains(file.fileName()) && everywhere.contains(file.fileName()))
-                .toList();
     }
 }

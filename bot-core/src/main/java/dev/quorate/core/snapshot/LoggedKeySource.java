@@ -2,16 +2,13 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.database.KeyTable;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.StoredKeys;
 import dev.quorate.core.keys.KeySelection;
 import dev.quorate.core.keys.PastKeys;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
 
 /// Reads past keys from a snapshot and the changes after it. That is a replay of the selected keys only, which needs
 /// no copy of the database.
@@ -23,46 +20,43 @@ record LoggedKeySource(
     public void scan(KeySelection selection, PastKeys.Collector collector) throws IOException {
         var lastChanges = findLastChanges(selection);
 
-        var changes = reading.supply(stretch, baseRevision, lastChanges.isEmpty() ? baseRevision : revision);
+        var changes = reading.supply(stretch, baseRevision, lastChanges.size() == 0 ? baseRevision : revision);
         changes.forEach(change -> {
             var stored = KeyValueFields.of(change.stored());
             if (!change.isDeletion()
                     && selection.matches(stored.name())
-                    && Objects.equals(lastChanges.get(KeyNameSet.hash(stored.name())), change.revision())) {
+                    && lastChanges.get(KeyNameSet.hash(stored.name())) == change.revision()) {
                 collector.offerWithValue(stored);
             }
         });
         StoredKeys.scan(
                 base,
                 baseRevision,
-                key -> selection.matches(key) && !lastChanges.containsKey(KeyNameSet.hash(key)),
+                key -> selection.matches(key) && !lastChanges.contains(KeyNameSet.hash(key)),
                 collector::offerWithValue);
     }
 
     @Override
-    public void scanLaterDeletions(KeySelection selection, Consumer<String> deleted) throws IOException {
+    public void scanLaterDeletions(KeySelection selection, KeyValueFields.Visitor deleted) throws IOException {
         var changes = reading.supply(stretch, revision, stretch.end().revision());
         changes.forEach(change -> {
-            var key = KeyValueFields.of(change.stored()).name();
-            if (change.isDeletion() && selection.matches(key)) {
-                deleted.accept(key);
+            var stored = KeyValueFields.of(change.stored());
+            if (change.isDeletion() && selection.matches(stored.name())) {
+                deleted.visit(stored);
             }
         });
     }
 
     /// Returns the revision of each selected key's last change, by the hash of its name. A first pass for that spares
     /// holding any value.
-    private Map<Long, Long> findLastChanges(KeySelection selection) throws IOException {
-        var revisions = new HashMap<Long, Long>();
+    private KeyTable findLastChanges(KeySelection selection) throws IOException {
+        var revisions = new KeyTable();
         var changes = reading.supply(stretch, baseRevision, revision);
 
         changes.forEach(change -> {
             var key = KeyValueFields.of(change.stored()).name();
             if (selection.matches(key)) {
                 revisions.put(KeyNameSet.hash(key), change.revision());
-            }
-            if (revisions.size() > KeyNameSet.MAX_KEYS) {
-                throw new KeyNameSet.TooManyKeys();
             }
         });
         return revisions;

@@ -259,10 +259,10 @@ final class OffSiteCopier {
         var there = index.offSiteCatalog();
         var series = Provenance.Sequence.findSeries(onDisk.all());
         Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
-                || (one.isScheduled()
-                        && series.isPresent()
+                || (series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
-        var expired = new ExpiredSnapshotFinder(schedule, isOwn, Set.of()).findExpired(index.withoutObservation());
+        var expired = new ExpiredSnapshotFinder(isOwn, Set.of(), clock.retentionTime())
+                .findExpired(index.withoutObservation(), Optional.of(schedule));
         var hasDeleted = false;
         for (var copy : there.undamaged().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.keys.KeptKeys;
 import dev.quorate.core.keys.KeyFolder;
@@ -35,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -55,7 +55,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private static final int MAX_COPIERS = 4;
 
     /// After this time, `changes` opens no further snapshot.
-    private static final Duration COMPARISON_TIME = Duration.ofSeconds(20);
+    private static final Duration COMPARISON_TIME = Duration.ofSeconds(6);
     private static final Duration KEY_COUNT_INTERVAL = Duration.ofMinutes(1);
     private static final String CRASH_REASON =
             "the snapshot job failed with an internal error (see `journalctl -u quorate`)";
@@ -67,7 +67,6 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private final Executor threads;
     private final AtomicInteger activeRestores = new AtomicInteger();
     private final ChangeLogIndex.Turns logTurns = new ChangeLogIndex.Turns();
-    private final ReentrantLock stagingKeys = new ReentrantLock();
     private final Set<OffSiteCopier> activeCopiers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Duration> busySince = Optional.empty();
     private volatile Duration nextKeyCountAt;
@@ -174,7 +173,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
                 nextKeyCountAt = clock.elapsed().plus(KEY_COUNT_INTERVAL);
                 clusters.values().stream()
                         .filter(cluster -> cluster.scheduled().isEmpty())
-                        .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
+                        .forEach(cluster -> runCatching(() -> tendWithoutSchedule(cluster.known()), () -> {}));
                 clusters.values()
                         .forEach(cluster -> runCatching(
                                 () -> deleteUnusedCopies(cluster.known().ports()), () -> {}));
@@ -192,20 +191,21 @@ public final class SnapshotScheduler implements SnapshotProvider {
         runCatching(work, () -> jobs.notifier().reportFault(Fault.FOLDER, CRASH_REASON));
     }
 
-    /// Without a schedule there is no restore test that would count them.
-    private void countKeys(SnapshotIndex known) {
+    /// No restore test counts the keys of these snapshots, and no other job deletes them.
+    private void tendWithoutSchedule(SnapshotIndex known) {
         try {
             known.countKeys(1, this::yieldToRuns);
+            new SnapshotPruner(known, this::snapshotsInUse).prune(_ -> {}, this::yieldToRuns);
         } catch (IOException e) {
             var cluster = known.ports().cluster();
-            LOG.debug("the keys of a snapshot of {} were not counted", cluster, e);
+            LOG.debug("the snapshots of {} were not counted or deleted", cluster, e);
         }
     }
 
     private void deleteUnusedCopies(SnapshotPorts ports) {
         try {
             KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.retentionTime());
-            ports.deleteUnusedRestoreCopies(this::snapshotsInUse, clock.now());
+            ports.deleteUnusedRestoreCopies(this::snapshotsInUse, clock.retentionTime());
         } catch (IOException e) {
             LOG.warn(
                     "the copied keys or snapshots of {} were not deleted: {}",
@@ -281,10 +281,12 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     private Set<String> snapshotsInUse() {
-        return context.open().get().stream()
-                .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
-                .flatMap(send -> Stream.of(send.fileName(), Snapshot.toOriginalPath(send.fileName())))
-                .collect(Collectors.toSet());
+        var plans = context.open().get().stream().map(RunProgress::plan).toList();
+        var sent = plans.stream()
+                .flatMap(plan -> plan.actions(Action.SendSnapshot.class))
+                .flatMap(send -> Stream.of(send.fileName(), Snapshot.toOriginalPath(send.fileName())));
+        var saved = plans.stream().flatMap(plan -> plan.actions(Action.SaveSnapshot.class));
+        return Stream.concat(sent, saved.map(Action.SaveSnapshot::fileName)).collect(Collectors.toSet());
     }
 
     @Override
@@ -330,7 +332,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
     public ChangeSummary.OfHistory summarizeHistory(ClusterName cluster, ChangeQuery query, Interval part)
             throws IOException {
         var known = Objects.requireNonNull(clusters.get(cluster)).known();
-        var leased = known.readLeasedKeys(known.catalogWithoutRecord().latestOnDisk());
+        Supplier<LeasedKeys> leased =
+                () -> known.readLeasedKeys(known.catalogWithoutRecord().latestOnDisk());
         return known.ports().source().summarizeHistory(query, part, leased, clock);
     }
 
@@ -364,11 +367,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
         return changeLog.isPresent() ? changeLog.get().readKnownKeys(point, reading) : Optional.empty();
     }
 
-    /// One request at a time, because each needs memory for the names of its keys.
     @Override
     public KeyStager.Staged stageKeys(ClusterName cluster, KeyRequest request, Staging work) throws IOException {
         activeRestores.incrementAndGet();
-        stagingKeys.lock();
         try {
             var found = Objects.requireNonNull(clusters.get(cluster));
             var ports = found.known().ports();
@@ -377,7 +378,6 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var kept = new KeptKeys(KeyFolder.beside(ports.folder()), request.cluster() + " " + request.words());
             return work.stage(new KeyStager(finder, request.etcd(), kept, cancel, clock.now()));
         } finally {
-            stagingKeys.unlock();
             activeRestores.decrementAndGet();
         }
     }

@@ -12,8 +12,10 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.keys.HistoryKeySource;
+import dev.quorate.core.keys.KeySelection;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
@@ -112,7 +114,7 @@ public final class SnapshotSource {
     }
 
     /// Asks a follower if one serves, because the member applies no write while it loads its history.
-    ChangeSummary.OfHistory summarizeHistory(ChangeQuery query, Interval part, LeasedKeys leased, Clock clock)
+    ChangeSummary.OfHistory summarizeHistory(ChangeQuery query, Interval part, Supplier<LeasedKeys> leased, Clock clock)
             throws IOException {
         var member = findServingFollower().orElseThrow(() -> new IOException("no member has a quorum"));
         var last = ((EndpointView.Current) member.reading()).revision();
@@ -135,12 +137,25 @@ public final class SnapshotSource {
 
     /// Returns the keys that the cluster serves now, unless it has no quorum.
     Optional<PastKeys.Source> findLiveKeys() {
-        return findServingFollower().map(member -> (selection, collector) -> {
-            try (var reader = etcd.openKeyReader(member.endpoint(), READ_TIMEOUT)) {
-                new HistoryKeySource(reader, ((EndpointView.Current) member.reading()).revision())
-                        .scan(selection, collector);
+        return findServingFollower()
+                .map(member ->
+                        new LiveKeys(etcd, member.endpoint(), ((EndpointView.Current) member.reading()).revision()));
+    }
+
+    private record LiveKeys(SnapshotReader etcd, Url endpoint, long revision) implements PastKeys.Source {
+        @Override
+        public void scan(KeySelection selection, PastKeys.Collector collector) throws IOException {
+            try (var reader = etcd.openKeyReader(endpoint, READ_TIMEOUT)) {
+                new HistoryKeySource(reader, revision).scan(selection, collector);
             }
-        });
+        }
+
+        @Override
+        public void scanAll(KeySelection selection, KeyValueFields.Visitor visitor) throws IOException {
+            try (var reader = etcd.openKeyReader(endpoint, READ_TIMEOUT)) {
+                new HistoryKeySource(reader, revision).scanAll(selection, visitor);
+            }
+        }
     }
 
     CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {

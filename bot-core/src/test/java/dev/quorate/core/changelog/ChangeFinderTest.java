@@ -72,7 +72,7 @@ final class ChangeFinderTest {
         var counter = new ChangeCounter(
                 new ChangeQuery(KeyPattern.parse(word).orElseThrow(), kinds, plans), from, to.orElse(now));
         var left = new ArrayDeque<>(log);
-        counter.count(() -> Optional.ofNullable(left.poll()), Optional.empty(), new LeasedKeys(), 0);
+        counter.count(() -> Optional.ofNullable(left.poll()), Optional.empty(), LeasedKeys::new, 0);
         return counter.toSummary(true);
     }
 
@@ -448,5 +448,23 @@ final class ChangeFinderTest {
                 .containsExactly(
                         "/a/b/plain from 1001 to 1002 including changed",
                         "/a/c/flag from 1000 to 1001 including changed");
+    }
+
+    @Test
+    void a_time_without_changes_reads_no_snapshot() throws IOException {
+        var counter = new ChangeCounter(new ChangeQuery(KeyPattern.ALL, ChangeKind.ALL), from, now);
+        var read = new ArrayList<String>();
+        var base = new ChangeCounter.Base(1, now, (_, _) -> read.add("values"));
+
+        counter.count(
+                Optional::empty,
+                Optional.of(base),
+                () -> {
+                    read.add("leases");
+                    return new LeasedKeys();
+                },
+                0);
+
+        assertThat(read).isEmpty();
     }
 }

@@ -6,12 +6,14 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,9 +79,15 @@ final class ExpiredSnapshotFinderTest {
 
     private void prune(String... inUse) {
         var catalog = catalog();
-        var expired = new ExpiredSnapshotFinder(schedule, Snapshot::isScheduled, Set.of(inUse))
-                .findExpired(new ClusterState(
-                        new ClusterName("prod"), START.plusSeconds(21_600L * taken), List.of(), List.of(), folder));
+        var expired = new ExpiredSnapshotFinder(_ -> true, Set.of(inUse), START.plusSeconds(21_600L * taken))
+                .findExpired(
+                        new ClusterState(
+                                new ClusterName("prod"),
+                                START.plusSeconds(21_600L * taken),
+                                List.of(),
+                                List.of(),
+                                folder),
+                        Optional.of(schedule));
         folder.clear();
         catalog.all().stream().filter(one -> !expired.contains(one.fileName())).forEach(folder::add);
     }
@@ -274,5 +282,103 @@ final class ExpiredSnapshotFinderTest {
 
         assertThat(week(step -> 200 + step, later)).containsExactly("/31", "/30", "/3", "/2");
         assertThat(week(step -> 300 + step, later)).containsExactly("/59", "/58", "/3");
+    }
+
+    private Instant now() {
+        return START.plusSeconds(21_600L * taken);
+    }
+
+    private ClusterState observe(Instant at) {
+        return new ClusterState(new ClusterName("prod"), at, List.of(), List.of(), folder);
+    }
+
+    private Set<String> findExpired(Instant now, Instant retentionTime, String... inUse) {
+        return new ExpiredSnapshotFinder(_ -> true, Set.of(inUse), retentionTime)
+                .findExpired(observe(now), Optional.of(schedule));
+    }
+
+    private String addOfPlan(Provenance.Maker maker, Provenance.Purpose purpose, long revision) {
+        taken++;
+        var name = "prod-" + Utc.forFileName(now()) + ".db";
+        folder.addFirst(new Snapshot(now(), "/" + name, 1, "sum", revision)
+                .with(restored(10).apply(Provenance.by(maker).withPurpose(purpose))));
+        return name;
+    }
+
+    @Test
+    void the_snapshots_of_plans_expire_once_they_are_old_and_fifty_are_newer() {
+        addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.BEFORE_REPAIR, 100);
+        var backup = addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.BEFORE_REPAIR, 100);
+        var requested = addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.REQUESTED, 100);
+        var named = addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.BEFORE_REPAIR, 100);
+        addOfPlan(Provenance.Maker.OTHER_TOOL, Provenance.Purpose.UNKNOWN, 100);
+        addOfPlan(Provenance.Maker.FETCH, Provenance.Purpose.BEFORE_REPAIR, 100);
+        folder.set(folder.size() - 1, folder.getLast().copiedTo("/renamed.db", "sum"));
+        // The revision falls after this one.
+        addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.BEFORE_REPAIR, 100);
+        LongStream.range(0, 50)
+                .forEach(step -> addOfPlan(Provenance.Maker.PLAN, Provenance.Purpose.REQUESTED, 50 + 10 * step));
+        var nextYear = now().plus(Duration.ofDays(400));
+
+        assertThat(findExpired(nextYear, now(), named))
+                .as("while the clock is ahead")
+                .isEmpty();
+        assertThat(findExpired(nextYear, now().plus(Duration.ofDays(100)), named))
+                .containsExactly(backup);
+        assertThat(findExpired(nextYear, nextYear, named)).containsExactlyInAnyOrder(backup, requested);
+    }
+
+    /// The numbers give the order, whatever the dates are.
+    private void addNumbered(Duration clockError, ClusterId cluster) {
+        var one = add(
+                50,
+                known -> restored(100).apply(known).from(cluster).withSequence(new Provenance.Sequence("own", taken)));
+        folder.set(0, new Snapshot(one.at().plus(clockError), one.path(), 1, "sum", 50).with(one.provenance()));
+    }
+
+    @Test
+    void a_snapshot_with_a_wrong_date_does_not_push_out_the_start_of_the_change_log() {
+        keepFourWithLog(Duration.ofDays(4));
+        for (var error : List.of(Duration.ofDays(30), Duration.ofDays(-30))) {
+            folder.clear();
+            LongStream.range(0, 10).forEach(_ -> addNumbered(Duration.ZERO, new ClusterId(1)));
+            addNumbered(error, new ClusterId(1));
+
+            var retentionTime = error.isNegative() ? now().plus(error) : now();
+            assertThat(findExpired(now().plus(error), retentionTime))
+                    .isNotEmpty()
+                    .doesNotContain(folder.getLast().fileName());
+        }
+    }
+
+    @Test
+    void a_wrong_clock_does_not_end_the_week_after_a_restore() {
+        for (var error : List.of(Duration.ofDays(30), Duration.ofDays(-30))) {
+            folder.clear();
+            LongStream.range(0, 2).forEach(_ -> addNumbered(Duration.ZERO, new ClusterId(1)));
+            LongStream.range(0, 2).forEach(_ -> addNumbered(error, new ClusterId(2)));
+
+            assertThat(findExpired(now().plus(error.abs()), now())).isEmpty();
+        }
+    }
+
+    @Test
+    void the_copies_of_an_observation_share_one_catalog_until_its_sources_differ() {
+        add(10, restored(10));
+        var seen = observe(now());
+
+        assertThat(seen.with(seen.exam()).catalog()).isSameAs(seen.catalog());
+        assertThat(seen.withSnapshots(List.of()).catalog().all()).isEmpty();
+    }
+
+    @Test
+    void of_very_many_snapshots_the_newest_and_the_held_ones_are_ranked() {
+        var held = add(5000, restored(10));
+        LongStream.range(0, 1000).forEach(step -> add(10 + step, restored(10)));
+
+        var ranked = new KeptCopies(observe(now())).restores();
+
+        assertThat(ranked).hasSize(201);
+        assertThat(ranked.getFirst().snapshot().path()).isEqualTo(held.path());
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.deploy.config.Configuration;
@@ -76,7 +77,8 @@ public final class ClusterDiagnosisCheck {
         var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
                 .with(lineageOf(seen.name()));
-        var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
+        var planner = new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock))
+                .plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var findings = new Advisor(planner, detailed).advise().findings();
         var lines = new ArrayList<>(new ClusterWarnings(detailed, findings).lines());
         lines.addAll(new RepairReadinessCheck(seen)

@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.question.RebootQuestion;
 import dev.quorate.core.question.RebootText;
@@ -125,7 +126,8 @@ final class RebootInquiry {
         var judged = RebootGate.judge(host, seen);
         var verdict = doubt.map(judged::with).orElse(judged);
         var text = new RebootText(allowsUnchecked ? verdict.allowingUnchecked() : verdict, seen);
-        var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
+        var planner =
+                new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock)).plannerForAnswer(cluster, clock, question);
         var names = cluster.inventory().podNames();
         return new RebootAnswer.Judged(text, new PodNameShortener(names).shorten(text.toReport(planner)), names);
     }

@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -100,7 +101,8 @@ record StandaloneQuestionRunner(
     }
 
     private Planner plannerFor(ClusterReader cluster) {
-        var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
+        var planner =
+                new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock)).plannerForAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutClusterReads() : planner;
     }
 

@@ -26,6 +26,7 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.redaction.Redactor;
@@ -228,7 +229,8 @@ public final class RecordedCluster {
                 .findFirst()
                 .orElseThrow();
         var reader = connect();
-        var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(reader, clock, question);
+        var planner =
+                new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock)).plannerForAnswer(reader, clock, question);
         var report = question.answer(member, observe(reader, question.details()), planner);
         checkWords(report.text());
         return report;
@@ -240,7 +242,7 @@ public final class RecordedCluster {
 
     Planned plan(String command, List<Runbook> runbooks) {
         var reader = connect();
-        return new PlanFactory(runbooks)
+        return new PlanFactory(runbooks, new KeyWorkQueue(clock))
                 .plannerForAdvice(reader, clock, Purpose.Effort.FULL)
                 .plan(command, observe(reader, new DiagnoseQuestion().details()))
                 .orElseThrow();
@@ -259,7 +261,8 @@ public final class RecordedCluster {
     }
 
     Planner createPlanner() {
-        return new PlanFactory(Runbooks.all()).plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
+        return new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock))
+                .plannerForAdvice(connect(), clock, Purpose.Effort.FULL);
     }
 
     private static Answer check(Answer answer) {

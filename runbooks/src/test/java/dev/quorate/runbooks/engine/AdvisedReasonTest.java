@@ -16,6 +16,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.planning.AdvisedReason;
 import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.TestBot;
@@ -129,7 +130,7 @@ final class AdvisedReasonTest {
     }
 
     private boolean isAdvisedNow(Plan plan) throws InterruptedException {
-        var planning = new PlanFactory(Runbooks.all());
+        var planning = new PlanFactory(Runbooks.all(), new KeyWorkQueue(bot.clock));
         var cluster = bot.watched().reader();
         var request = new ParsedCommand.PlanRequest(
                 plan.ask().runbook(), Optional.empty(), plan.ask().slots(), Optional.empty(), false);

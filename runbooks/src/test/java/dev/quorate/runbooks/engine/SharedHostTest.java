@@ -33,6 +33,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.Runbooks;
@@ -414,7 +415,7 @@ final class SharedHostTest {
 
     private static Planned plan(String command, ClusterState seen) {
         var endpoints = seen.endpoints().stream().map(EndpointView::endpoint).toList();
-        return new PlanFactory(Runbooks.all())
+        return new PlanFactory(Runbooks.all(), new KeyWorkQueue(new SettableClock(Scene.AT)))
                 .plannerWithoutReads(new Inventory(Scene.NAME, endpoints, List.of(), List.of()))
                 .plan(command, seen)
                 .orElseThrow();

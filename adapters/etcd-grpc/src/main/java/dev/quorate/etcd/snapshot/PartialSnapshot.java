@@ -25,6 +25,7 @@ public final class PartialSnapshot extends OutputStream {
 
     private final Path partFile;
     private final Path target;
+    private final SnapshotDirectory directory;
     private final FileChannel file;
     private final SpaceCheck space;
     private final SnapshotChecksum checksum = new SnapshotChecksum();
@@ -33,7 +34,9 @@ public final class PartialSnapshot extends OutputStream {
     private @Nullable Thread syncThread;
     private volatile @Nullable IOException failure;
 
-    private PartialSnapshot(Path partFile, Path target, FileChannel file, SpaceCheck space) {
+    private PartialSnapshot(
+            Path partFile, Path target, SnapshotDirectory directory, FileChannel file, SpaceCheck space) {
+        this.directory = directory;
         this.partFile = partFile;
         this.target = target;
         this.file = file;
@@ -45,10 +48,10 @@ public final class PartialSnapshot extends OutputStream {
         boolean hasSpace() throws IOException;
     }
 
-    static PartialSnapshot open(Path target, SpaceCheck space) throws IOException {
+    static PartialSnapshot open(Path target, SnapshotDirectory directory, SpaceCheck space) throws IOException {
         var partFile = target.resolveSibling(target.getFileName() + FILE_SUFFIX);
         Files.deleteIfExists(partFile);
-        return new PartialSnapshot(partFile, target, createPrivateFile(partFile), space);
+        return new PartialSnapshot(partFile, target, directory, createPrivateFile(partFile), space);
     }
 
     /// A new file that only we may read: a snapshot holds every secret of the cluster.
@@ -132,7 +135,7 @@ public final class PartialSnapshot extends OutputStream {
         if (sum.isEmpty()) {
             return Optional.empty();
         }
-        var earlier = new SnapshotDirectory(target.resolveSibling(".")).listWithMetadata();
+        var earlier = directory.listWithMetadata();
         var sequence = Provenance.Sequence.next(earlier, origin.at(), sum.get());
         // Clients may have written before the stream began, and a replay cannot start earlier than the file ends.
         var stored = SnapshotAlarmCache.readDatabaseEnd(partFile).map(DatabaseEnd::revision);

@@ -10,6 +10,7 @@ import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.SnapshotFolder;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final Path directory;
+    private final SnapshotMetadataCache notes = new SnapshotMetadataCache();
     private final SnapshotAlarmCache alarms = new SnapshotAlarmCache();
     private final Map<String, FileTime> lastModifiedByName = new ConcurrentHashMap<>();
 
@@ -46,9 +48,9 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     static boolean isValidName(String fileName) {
-        return NAME.matcher(fileName).matches()
-                && !fileName.endsWith(PartialSnapshot.FILE_SUFFIX)
-                && !fileName.endsWith(SnapshotMetadataFile.FILE_SUFFIX);
+        return !fileName.endsWith(PartialSnapshot.FILE_SUFFIX)
+                && !fileName.endsWith(SnapshotMetadataFile.FILE_SUFFIX)
+                && NAME.matcher(fileName).matches();
     }
 
     boolean hasFile(String fileName) {
@@ -57,7 +59,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     PartialSnapshot beginSnapshot(String fileName) throws IOException {
         create();
-        return PartialSnapshot.open(directory.resolve(fileName), () -> hasEnoughSpace(space()));
+        return PartialSnapshot.open(directory.resolve(fileName), this, () -> hasEnoughSpace(space()));
     }
 
     public void create() throws IOException {
@@ -74,9 +76,8 @@ public final class SnapshotDirectory implements SnapshotFolder {
     @Override
     public List<Snapshot> snapshots() {
         try {
-            return alarms.addAlarms(listFiles(SnapshotDirectory::isValidName).stream()
-                    .map(SnapshotMetadataFile::readIfSizeMatches)
-                    .flatMap(Optional::stream)
+            return alarms.addAlarms(listWithMetadata().stream()
+                    .filter(SnapshotDirectory::hasNotedSize)
                     .sorted(Comparator.comparing(Snapshot::at).reversed())
                     .toList());
         } catch (IOException e) {
@@ -87,9 +88,11 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     /// Lists all snapshots that have metadata, also those whose size has changed.
     List<Snapshot> listWithMetadata() throws IOException {
-        return listFiles(SnapshotDirectory::isValidName).stream()
-                .flatMap(file -> SnapshotMetadataFile.read(file).stream())
-                .toList();
+        return notes.read(listFiles(SnapshotDirectory::isValidName));
+    }
+
+    private static boolean hasNotedSize(Snapshot noted) {
+        return noted.bytes() == new File(noted.path()).length();
     }
 
     private List<Path> listFiles(Predicate<String> named) throws IOException {
@@ -142,7 +145,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     @Override
     public List<String> listResized() throws IOException {
         return listWithMetadata().stream()
-                .filter(noted -> noted.bytes() != Path.of(noted.path()).toFile().length())
+                .filter(noted -> !hasNotedSize(noted))
                 .map(Snapshot::fileName)
                 .toList();
     }

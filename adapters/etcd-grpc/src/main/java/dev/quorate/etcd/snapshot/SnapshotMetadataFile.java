@@ -48,11 +48,6 @@ final class SnapshotMetadataFile {
         }
     }
 
-    /// Returns the snapshot at this path. Empty if its metadata is missing or damaged, or if the size differs.
-    static Optional<Snapshot> readIfSizeMatches(Path snapshot) {
-        return read(snapshot).filter(noted -> noted.bytes() == snapshot.toFile().length());
-    }
-
     /// Returns what the metadata says of the file at this path, whatever has become of the file.
     static Optional<Snapshot> read(Path snapshot) {
         if (!Files.isRegularFile(pathFor(snapshot)) || !Files.isRegularFile(snapshot)) {

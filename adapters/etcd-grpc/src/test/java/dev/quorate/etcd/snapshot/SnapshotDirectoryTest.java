@@ -76,6 +76,20 @@ final class SnapshotDirectoryTest {
     }
 
     @Test
+    void a_note_is_read_again_only_after_it_has_changed() throws Exception {
+        var kept = keep("kept.db", snapshot(), NOON).orElseThrow();
+        var first = snapshotDirectory.snapshots().getFirst();
+        assertThat(snapshotDirectory.snapshots().getFirst().provenance()).isSameAs(first.provenance());
+
+        new SnapshotDirectory(directory)
+                .writeMetadata(kept.with(kept.provenance().heldBecause("keys were lost")));
+        assertThat(snapshotDirectory.snapshots().getFirst().provenance().held()).contains("keys were lost");
+
+        Files.delete(Path.of(kept.path()));
+        assertThat(snapshotDirectory.snapshots()).isEmpty();
+    }
+
+    @Test
     void a_bit_that_flips_on_the_disk_later_shows_in_the_checksum_of_the_file() throws Exception {
         var kept = keep("kept.db", snapshot(), NOON).orElseThrow();
         var file = Path.of(kept.path());
@@ -145,7 +159,8 @@ final class SnapshotDirectoryTest {
     void a_member_that_never_stops_sending_is_stopped_while_there_is_room() throws Exception {
         Files.createDirectories(directory);
         var looks = new AtomicInteger();
-        try (var part = PartialSnapshot.open(directory.resolve("endless.db"), () -> looks.incrementAndGet() < 3)) {
+        try (var part = PartialSnapshot.open(
+                directory.resolve("endless.db"), snapshotDirectory, () -> looks.incrementAndGet() < 3)) {
             assertThatThrownBy(() -> fill(part))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("the audit record");
