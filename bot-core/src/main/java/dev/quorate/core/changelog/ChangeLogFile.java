@@ -6,7 +6,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// One file of the log. Its name says all this, so that a listing shows what can be restored.
 ///
@@ -14,17 +13,21 @@ import java.util.regex.Pattern;
 /// - `from`, `to`: when the bot received the first and the last of them
 public record ChangeLogFile(LogTimeline timeline, long first, long last, Instant from, Instant to) {
 
-    public static final Comparator<ChangeLogFile> OLDEST_FIRST = Comparator.comparingLong(
-                    (ChangeLogFile file) -> file.timeline.number())
-            .thenComparingLong(ChangeLogFile::first)
-            .thenComparingLong(ChangeLogFile::last)
-            .thenComparing(ChangeLogFile::to)
-            .thenComparing(ChangeLogFile::from);
+    public static final Comparator<ChangeLogFile> OLDEST_FIRST = ChangeLogFile::compare;
 
     static final String SUFFIX = ".log";
 
-    private static final Pattern NAME = Pattern.compile(
-            "(\\d{1,15})-(\\d{1,15})-([0-9a-f]{1,16})-(first|gap|break)-(\\d{1,18})-(\\d{1,18})-(\\d{1,15})-(\\d{1,15})\\.log");
+    /// A larger revision is none of etcd's, and would overflow.
+    private static final long MAX_REVISION = Long.MAX_VALUE / 2;
+
+    /// A chain of comparators takes much longer, and a start sorts millions of unmerged files.
+    private int compare(ChangeLogFile other) {
+        var order = Long.compare(timeline.number(), other.timeline.number());
+        order = order != 0 ? order : Long.compare(first, other.first);
+        order = order != 0 ? order : Long.compare(last, other.last);
+        order = order != 0 ? order : to.compareTo(other.to);
+        return order != 0 ? order : from.compareTo(other.from);
+    }
 
     public static ChangeLogFile marker(LogTimeline timeline, long revision, Instant at) {
         var time = at.truncatedTo(ChronoUnit.MILLIS);
@@ -32,23 +35,23 @@ public record ChangeLogFile(LogTimeline timeline, long first, long last, Instant
     }
 
     public static Optional<ChangeLogFile> parse(String name) {
-        var parts = NAME.matcher(name);
-        if (!parts.matches()) {
+        var parts = name.replace(SUFFIX, "").split("-", -1);
+        try {
+            var timeline = new LogTimeline(
+                    Long.parseLong(parts[0]),
+                    parseTime(parts[1]),
+                    new ClusterId(Long.parseUnsignedLong(parts[2], 16)),
+                    LogTimeline.StartReason.valueOf(parts[3].toUpperCase(Locale.ROOT)));
+            var file = new ChangeLogFile(
+                    timeline,
+                    Long.parseLong(parts[4]),
+                    Long.parseLong(parts[5]),
+                    parseTime(parts[6]),
+                    parseTime(parts[7]));
+            return file.name().equals(name) && file.last < MAX_REVISION ? Optional.of(file) : Optional.empty();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return Optional.empty();
         }
-        return ClusterId.parse(parts.group(3))
-                .map(cluster -> new LogTimeline(
-                        Long.parseLong(parts.group(1)),
-                        parseTime(parts.group(2)),
-                        cluster,
-                        LogTimeline.StartReason.valueOf(parts.group(4).toUpperCase(Locale.ROOT))))
-                .map(timeline -> new ChangeLogFile(
-                        timeline,
-                        Long.parseLong(parts.group(5)),
-                        Long.parseLong(parts.group(6)),
-                        parseTime(parts.group(7)),
-                        parseTime(parts.group(8))))
-                .filter(file -> file.name().equals(name));
     }
 
     private static Instant parseTime(String millis) {

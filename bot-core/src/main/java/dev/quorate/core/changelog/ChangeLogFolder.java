@@ -5,6 +5,7 @@ import dev.quorate.core.port.OffSiteStorage;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -13,18 +14,16 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// A folder with files of a change log, which only the bot's user may read. A file grows under the suffix `.open`.
 /// Sealing it, also after a crash, cuts it off after its last whole revision, and gives it its name.
@@ -52,9 +51,9 @@ public final class ChangeLogFolder {
     /// Returns the size of each sealed file.
     public synchronized NavigableMap<ChangeLogFile, Long> list() throws IOException {
         var files = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
-        for (var one : listPaths("*")) {
-            ChangeLogFile.parse(one.getFileName().toString())
-                    .ifPresent(file -> files.put(file, one.toFile().length()));
+        var folder = path.toFile();
+        for (var name : listNames()) {
+            ChangeLogFile.parse(name).ifPresent(file -> files.put(file, new File(folder, name).length()));
         }
         return files;
     }
@@ -71,16 +70,17 @@ public final class ChangeLogFolder {
         return stored;
     }
 
-    private List<Path> listPaths(String glob) throws IOException {
-        var found = new ArrayList<Path>();
-        try (var paths = Files.newDirectoryStream(path, glob)) {
-            paths.forEach(found::add);
-        } catch (NoSuchFileException _) {
-            // The first file creates the folder.
-        } catch (DirectoryIteratorException e) {
-            throw new IOException("cannot list " + path, e);
+    /// The first file creates the folder.
+    private List<String> listNames() throws IOException {
+        var names = path.toFile().list();
+        if (names == null && !Files.notExists(path)) {
+            throw new IOException("I cannot list " + path);
         }
-        return found;
+        return names == null ? List.of() : List.of(names);
+    }
+
+    private List<Path> listPaths(Predicate<String> named) throws IOException {
+        return listNames().stream().filter(named).map(path::resolve).toList();
     }
 
     public Path pathOf(ChangeLogFile file) {
@@ -103,7 +103,7 @@ public final class ChangeLogFolder {
     }
 
     public void deleteAll() throws IOException {
-        deletePaths(listPaths("*"));
+        deletePaths(listPaths(_ -> true));
     }
 
     private static void deletePaths(List<Path> paths) throws IOException {
@@ -149,7 +149,7 @@ public final class ChangeLogFolder {
     /// Deletes what a crash has left of a merge. The parts go only if their merged file is still whole.
     /// Returns the other files.
     public ChangeLogListing deleteMergeLeftovers() throws IOException {
-        deletePaths(listPaths(MERGE_PREFIX + "*"));
+        deletePaths(listPaths(name -> name.startsWith(MERGE_PREFIX)));
         var all = list();
         var stored = ChangeLogListing.of(all);
         var covered = all.keySet().stream()
@@ -207,7 +207,7 @@ public final class ChangeLogFolder {
 
     /// Seals what a crash has left.
     synchronized void sealLeftovers() throws IOException {
-        for (var one : listPaths("*" + OPEN_SUFFIX)) {
+        for (var one : listPaths(name -> name.endsWith(OPEN_SUFFIX))) {
             var name = one.getFileName().toString();
             var marker = ChangeLogFile.parse(name.substring(0, name.length() - OPEN_SUFFIX.length()));
             if (marker.isPresent()) {

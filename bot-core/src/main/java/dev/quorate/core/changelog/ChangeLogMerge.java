@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Files that follow each other without a gap, and become one file of `bytes`. Planning asks no clock, so a wrong one
@@ -25,13 +26,15 @@ public record ChangeLogMerge(List<ChangeLogFile> parts, long bytes) {
     public static List<ChangeLogMerge> plan(
             NavigableMap<ChangeLogFile, Long> sizes, long maxBytes, Set<Long> snapshotRevisions) {
         var merges = new ArrayList<ChangeLogMerge>();
+        var snapshots = new TreeSet<>(snapshotRevisions);
         var timelines = sizes.keySet().stream().collect(Collectors.groupingBy(ChangeLogFile::timeline));
         for (var files : timelines.values()) {
             var parts = new ArrayList<ChangeLogFile>();
             var bytes = 0L;
             for (var file : withoutEnd(files)) {
                 var size = sizes.getOrDefault(file, 0L);
-                var hasSnapshot = snapshotRevisions.stream().anyMatch(one -> file.first() <= one && one <= file.last());
+                var snapshot = snapshots.ceiling(file.first());
+                var hasSnapshot = snapshot != null && snapshot <= file.last();
                 if (!parts.isEmpty() && (hasSnapshot || bytes + size > maxBytes || !continues(parts, file))) {
                     merges.add(of(parts, bytes));
                     parts.clear();

@@ -157,9 +157,12 @@ final class ChangeLogJob {
         new ChangeLogReplayTester(log, calls).testNewest(cancel);
     }
 
-    /// The recorder finds its last file in the index, which waits for its turn.
+    /// The recorder finds its last file in the index, which waits for its turn. That wait does not count as lag.
     private Duration record() throws IOException {
-        var _ = log.listFiles();
+        if (log.ports().folder().index().isEmpty()) {
+            var _ = log.listFiles();
+            startedAt = clock.elapsed();
+        }
         return log.recorder().runPass();
     }
 

@@ -39,8 +39,11 @@ final class ChangeLogPruner {
                 .takeWhile(file -> !known.summaries().contains(file))
                 .toList());
 
+        // A cluster that waits for its index records nothing, so it goes first.
+        var isDue = clock.elapsed().compareTo(nextMergeAt) >= 0
+                && !log.turns().indexing().hasQueuedThreads();
         var turn = log.turns().merging();
-        if (clock.elapsed().compareTo(nextMergeAt) >= 0 && turn.tryAcquire()) {
+        if (isDue && turn.tryAcquire()) {
             try {
                 nextMergeAt = clock.elapsed().plus(MERGE_INTERVAL);
                 mergeAll(deleteNeedless(unsealed), cancel);
