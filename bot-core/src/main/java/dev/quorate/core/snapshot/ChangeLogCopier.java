@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /// New changes go first. A merged file follows when none wait, and its parts are deleted once a listing shows it.
 final class ChangeLogCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogCopier.class);
-    private static final Duration PASS_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     /// A bucket charges for each listing.
@@ -78,7 +77,7 @@ final class ChangeLogCopier {
 
     /// Returns how long to pause before the next pass.
     Duration runPass(Cancellation cancel) throws Cancellation.Preempted {
-        var pause = PASS_INTERVAL;
+        var pause = log.pollInterval();
         try {
             var own = log.listFiles();
             firstUncertain = firstUncertain.or(() -> own.sizes().descendingKeySet().stream()

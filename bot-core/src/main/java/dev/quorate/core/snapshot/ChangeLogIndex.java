@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 /// on its own thread, and no lock is held while the off-site storage is called.
 final class ChangeLogIndex {
     private static final long MAX_FILE_BYTES = 16L << 20;
+    private static final int FILES_PER_SECOND = 20;
+    private static final int MAX_POLL_SECONDS = 5;
 
     /// The snapshots are listed again after this time, even if the bot has changed none of them.
     private static final Duration LISTING_LIFETIME = Duration.ofSeconds(15);
@@ -45,6 +47,7 @@ final class ChangeLogIndex {
     private final Map<ChangeLogState.Fault, String> faults = new ConcurrentHashMap<>();
     private final AtomicReference<ChangeLogListing> offSite = new AtomicReference<>(ChangeLogListing.EMPTY);
     private final Turns turns;
+    private final Object firstListing = new Object();
     private final Cancellation isLeading;
 
     /// Nothing is deleted or merged while somebody reads.
@@ -64,7 +67,7 @@ final class ChangeLogIndex {
     /// All clusters share these. The names of an unmerged log take megabytes, so few threads may hold them at once.
     record Turns(Semaphore indexing, Semaphore merging, Semaphore listingOffSite) {
         Turns() {
-            this(new Semaphore(1), new Semaphore(1), new Semaphore(2, true));
+            this(new Semaphore(2), new Semaphore(1), new Semaphore(2, true));
         }
     }
 
@@ -149,6 +152,12 @@ final class ChangeLogIndex {
         }
     }
 
+    /// Each look goes through the index, so a longer log gets fewer, and costs no more.
+    Duration pollInterval() {
+        var files = ports.folder().index().map(known -> known.sizes().size()).orElse(0);
+        return Duration.ofSeconds(Math.min(1 + files / FILES_PER_SECOND, MAX_POLL_SECONDS));
+    }
+
     void setFault(ChangeLogState.Fault fault, Optional<String> why) {
         why.ifPresentOrElse(clause -> faults.put(fault, clause), () -> faults.remove(fault));
     }
@@ -169,15 +178,16 @@ final class ChangeLogIndex {
 
     /// Returns the index of the sealed files on the bot's disk. Only the first call lists them.
     ChangeLogListing listFiles() throws IOException {
-        if (ports.folder().index().isEmpty()) {
-            turns.indexing().acquireUninterruptibly();
-            try {
-                isLeading.throwIfCanceled();
-                if (ports.folder().index().isEmpty()) {
+        // Only one thread of a cluster waits for the turn, so that all go on when it is done.
+        synchronized (firstListing) {
+            if (ports.folder().index().isEmpty()) {
+                turns.indexing().acquireUninterruptibly();
+                try {
+                    isLeading.throwIfCanceled();
                     var _ = reindex();
+                } finally {
+                    turns.indexing().release();
                 }
-            } finally {
-                turns.indexing().release();
             }
         }
         return ports.folder().index().orElseThrow();

@@ -32,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /// storage nor a long snapshot delays a change on its way to the disk.
 final class ChangeLogJob {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogJob.class);
-    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
     private static final Duration EXAMINATION_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CRASH_DELAY = Duration.ofSeconds(10);
@@ -179,7 +178,7 @@ final class ChangeLogJob {
         earlySnapshots.update(log.refresh());
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());
-        return HOUSEKEEPING_INTERVAL;
+        return log.pollInterval();
     }
 
     /// Without this, a restore still works, but the advice may go further back. Returns the pause until the next time.
