@@ -160,20 +160,20 @@ final class AgedLog {
         var keys = counted.contains("\"count\"") ? find("count", counted) : "0";
         Files.write(folder.resolve(name), bytes.toByteArray());
         Files.writeString(folder.resolve(name + ".properties"), """
-                time=%1$s
-                bytes=%2$d
-                sha256=%3$s
-                revision=%4$d
-                cluster=%5$s
-                maker=SCHEDULE
-                series=a9ed
-                series.number=%6$d
-                proof=RESTORED
-                proof.time=%1$s
-                proof.detail=made for a benchmark
-                proof.keys=%7$s
-                """.formatted(
-                        at, bytes.size(), HexFormat.of().formatHex(sha256), revision, cluster, at.toEpochMilli(), keys));
+            time=%1$s
+            bytes=%2$d
+            sha256=%3$s
+            revision=%4$d
+            cluster=%5$s
+            maker=SCHEDULE
+            series=a9ed
+            series.number=%6$d
+            proof=RESTORED
+            proof.time=%1$s
+            proof.detail=made for a benchmark
+            proof.keys=%7$s
+            """.formatted(
+                at, bytes.size(), HexFormat.of().formatHex(sha256), revision, cluster, at.toEpochMilli(), keys));
     }
 
     private String call(String path, String json) throws IOException, InterruptedException {
