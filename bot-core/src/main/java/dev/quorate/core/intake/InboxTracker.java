@@ -54,7 +54,7 @@ public final class InboxTracker {
     /// Returns stored messages that no bot has started, whichever bot stored them. It first marks the failed ones as
     /// done, so that the next startup does not report them.
     public List<IncomingMessage> takeUnclaimed() {
-        for (var one : failedMessages) {
+        for (var one : List.copyOf(failedMessages)) {
             inbox.markDone(one);
             failedMessages.remove(one);
         }

@@ -1,7 +1,5 @@
 package dev.quorate.deploy.serve;
 
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.concurrent.locks.ReadWriteLock;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.RemoteChat;
@@ -33,7 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiPredicate;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -115,12 +114,16 @@ final class KeptChats implements AutoCloseable {
     /// messages that have waited for it, because most chats deliver nothing twice.
     synchronized void listen(MessageHandler next) {
         handler.set(next);
-        var outdated = opened.stream().filter(one -> !connections.containsValue(one)).toList();
+        var outdated =
+                opened.stream().filter(one -> !connections.containsValue(one)).toList();
         if (!outdated.isEmpty()) {
             handling.writeLock().lock();
-            handling.writeLock().unlock();
+            try {
+                outdated.forEach(opened::remove);
+            } finally {
+                handling.writeLock().unlock();
+            }
             outdated.forEach(Connection::close);
-            outdated.forEach(opened::remove);
         }
         for (var connection : connections.values()) {
             try {

@@ -7,7 +7,10 @@ import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.core.testing.WallClock;
@@ -18,6 +21,7 @@ import dev.quorate.deploy.mattermost.FakeMattermost;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.ClusterConnector;
 import dev.quorate.deploy.wiring.SystemClock;
+import dev.quorate.store.SqliteAuditRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -282,6 +287,30 @@ final class WatchedChatsTest {
         }
         assertThat(inSlack("prod is healthy")).hasSize(1);
         assertThat(mattermost.told()).hasSize(1);
+    }
+
+    @Test
+    void a_backlog_over_the_limit_is_cut_at_the_start_and_its_delivery_goes_on() {
+        try (var store = SqliteAuditRecord.open(folder.folder().resolve("quorate.db"))) {
+            var room = new Place("mattermost:" + FakeMattermost.id("ops"), "");
+            var line = new Outbox.Outgoing(room, new Notice.Answered("late"));
+            store.outbox().put(clock.now(), Collections.nCopies(5_100, line));
+        }
+        try (var _ = new Serving();
+                var store = SqliteAuditRecord.openForReading(folder.folder().resolve("quorate.db"))) {
+            Await.until(
+                    "the note",
+                    () -> store.outbox()
+                            .pending("mattermost", 0, 6_000)
+                            .getLast()
+                            .outgoing()
+                            .notice()
+                            .text()
+                            .contains("I dropped"));
+            var before = mattermost.told().size();
+            Await.until("more posts", () -> mattermost.told().size() > before + 1);
+            assertThat(store.countUndelivered("mattermost").entries()).isLessThanOrEqualTo(5_001);
+        }
     }
 
     private void askInAllChats(String text) {

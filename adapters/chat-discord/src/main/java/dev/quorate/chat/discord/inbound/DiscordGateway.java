@@ -1,6 +1,5 @@
 package dev.quorate.chat.discord.inbound;
 
-import okhttp3.ConnectionPool;
 import com.neovisionaries.ws.client.WebSocketFactory;
 import dev.quorate.chat.discord.api.CircuitBreaker;
 import dev.quorate.chat.discord.api.DiscordHttp;
@@ -36,6 +35,7 @@ import net.dv8tion.jda.api.requests.RestConfig;
 import net.dv8tion.jda.api.utils.Compression;
 import net.dv8tion.jda.api.utils.cache.CacheFlag;
 import net.dv8tion.jda.api.utils.messages.MessageRequest;
+import okhttp3.ConnectionPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,8 +165,9 @@ public final class DiscordGateway implements AutoCloseable {
                         address.token().secret(),
                         EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
                 .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
-                .setHttpClientBuilder(
-                        DiscordHttp.clientBuilder(address.network()).connectionPool(connections).addInterceptor(breaker))
+                .setHttpClientBuilder(DiscordHttp.clientBuilder(address.network())
+                        .connectionPool(connections)
+                        .addInterceptor(breaker))
                 .setSessionController(sessions)
                 .setWebsocketFactory(socketFactory())
                 .enableCache(CacheFlag.ROLE_TAGS)
