@@ -171,16 +171,17 @@ record ExpiredSnapshotFinder(Predicate<Snapshot> isOwn, Set<String> inUse, Insta
         if (schedule.changeLog().isEmpty() || !reach.isPositive() || newestFirst.isEmpty()) {
             return List.of();
         }
-        var start = Collections.min(List.of(newestFirst.getFirst().at(), retentionTime))
-                .minus(reach);
-        var end = newestFirst.stream()
+        var earliestEnd = Collections.min(List.of(newestFirst.getFirst().at(), retentionTime));
+        var latestEnd = newestFirst.stream()
                 .limit(schedule.keep().last())
                 .map(Snapshot::at)
                 .max(Instant::compareTo)
                 .orElseThrow();
         var oldestByPeriod = new HashMap<Long, Snapshot>();
         for (var one : newestFirst) {
-            if (!one.at().isBefore(start) && !one.at().isAfter(end)) {
+            if (Stream.of(earliestEnd, latestEnd)
+                    .anyMatch(end ->
+                            !one.at().isBefore(end.minus(reach)) && !one.at().isAfter(end))) {
                 oldestByPeriod.put(2 * one.at().toEpochMilli() / reach.toMillis(), one);
             }
         }

@@ -381,4 +381,12 @@ final class ExpiredSnapshotFinderTest {
         assertThat(ranked).hasSize(201);
         assertThat(ranked.getFirst().snapshot().path()).isEqualTo(held.path());
     }
+
+    @Test
+    void snapshots_do_not_pile_up_while_the_time_for_deletions_lags() {
+        keepFourWithLog(Duration.ofHours(6));
+        LongStream.range(0, 40).forEach(_ -> addNumbered(Duration.ZERO, new ClusterId(1)));
+
+        assertThat(findExpired(now(), START)).hasSize(36);
+    }
 }
