@@ -61,12 +61,14 @@ public record ChangeLogListing(NavigableMap<ChangeLogFile, Long> sizes, Set<Chan
         return new ChangeLogListing(entries, joined);
     }
 
+    /// The file replaces its parts. It stays beside a summary that covers it, because only the file is stored.
     public ChangeLogListing with(ChangeLogFile stored, long bytes) {
         var entries = new TreeMap<>(sizes);
+        entries.keySet().removeIf(stored::covers);
         entries.put(stored, bytes);
         var others = new HashSet<>(summaries);
         others.remove(stored);
-        return new ChangeLogListing(withoutCovered(entries), others);
+        return new ChangeLogListing(entries, others);
     }
 
     public ChangeLogListing without(Collection<ChangeLogFile> deleted) {

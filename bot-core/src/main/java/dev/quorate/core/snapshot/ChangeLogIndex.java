@@ -170,9 +170,19 @@ final class ChangeLogIndex {
         var listed = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
         calls.call(within, cancel, storage::list)
                 .forEach((name, bytes) -> ChangeLogFile.parse(name).ifPresent(file -> listed.put(file, bytes)));
-        // The copier may have added files meanwhile.
-        updateOffSite(
-                now -> ChangeLogListing.of(listed).fillFrom(now.without(known)).summarize(fileBytes()));
+        var summary = ChangeLogListing.of(listed).summarize(fileBytes());
+        // The copier must still see which of the bot's own files it has copied.
+        for (var own : listFiles().sizes().keySet()) {
+            var bytes = listed.get(own);
+            summary = bytes == null || summary.summaries().isEmpty() ? summary : summary.with(own, bytes);
+        }
+        // It may have added files meanwhile.
+        var before = Objects.requireNonNull(offSite.getAndSet(summary)).without(known);
+        before.sizes().forEach((file, bytes) -> {
+            if (!before.summaries().contains(file)) {
+                updateOffSite(now -> now.with(file, bytes));
+            }
+        });
         return listed;
     }
 

@@ -134,6 +134,7 @@ final class AgingLogTest {
             Files.write(folder().path().resolve(copy.getKey()), copy.getValue());
         }
 
+        bot.logCopies.uploads.clear();
         bot.restart();
         assertRestores(3, 300);
         write(60);
@@ -141,6 +142,7 @@ final class AgingLogTest {
 
         assertThat(folder().list()).hasSizeLessThan(130);
         assertThat(bot.logCopies.copies).hasSize(folder().list().size());
+        assertThat(bot.logCopies.uploads).doesNotHaveDuplicates();
         assertRestores(4, 301, 509);
         assertThat(bot.room).isEmpty();
 

@@ -8,7 +8,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
 /// The off-site copies of a change log.
 final class MemoryLogStorage implements ChangeLogStorage {
     final Map<String, byte[]> copies = new HashMap<>();
+    final List<Path> uploads = new ArrayList<>();
     boolean refusesDeletions;
 
     /// Runs after each change of the copies.
@@ -30,6 +33,7 @@ final class MemoryLogStorage implements ChangeLogStorage {
     @Override
     public void put(Path file, Cancellation cancel) throws IOException {
         copies.put(file.toFile().getName(), Files.readAllBytes(file));
+        uploads.add(file);
         afterChange.run();
     }
 
