@@ -101,7 +101,7 @@ public final class KeyWorkQueue implements AutoCloseable {
         try {
             return new ReadDeadline(limit, () -> clock.elapsed().compareTo(end) > 0).applyTo(job::run);
         } catch (Exception e) {
-            return rethrow(e);
+            throw toIoException(e);
         }
     }
 
@@ -115,17 +115,18 @@ public final class KeyWorkQueue implements AutoCloseable {
         } catch (RejectedExecutionException _) {
             throw new InterruptedException("the queue is closed");
         } catch (ExecutionException e) {
-            return rethrow(Objects.requireNonNull(e.getCause()));
+            throw toIoException(Objects.requireNonNull(e.getCause()));
         }
     }
 
-    private static <T> T rethrow(Throwable failure) throws IOException, InterruptedException {
-        switch (failure) {
-            case IOException e -> throw e;
+    /// Throws any other failure.
+    private static IOException toIoException(Throwable failure) throws InterruptedException {
+        return switch (failure) {
+            case IOException e -> e;
             case InterruptedException e -> throw e;
             case RuntimeException e -> throw e;
             default -> throw new IllegalStateException(failure);
-        }
+        };
     }
 
     /// Ends the jobs, and waits for them, so that none is reading a file or the store when those are closed.
