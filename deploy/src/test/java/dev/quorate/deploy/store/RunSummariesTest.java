@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A finished run is replayed once in the life of a store, and its summary gives the same lineage.
 @Tag("slow")
+@Tag("programs")
 final class RunSummariesTest {
     private static final String RESTORED = "released-store-59d85aa2";
     private static final ClusterName EU = new ClusterName("prod-eu");
