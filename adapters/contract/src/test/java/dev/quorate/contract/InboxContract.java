@@ -134,14 +134,13 @@ public abstract class InboxContract {
     }
 
     @Test
-    void after_seven_days_a_delivery_is_forgotten_and_not_a_moment_before() {
+    void after_seven_days_a_delivery_is_closed_and_not_a_moment_before() {
         var inbox = inbox();
         inbox.add(delivery("Ev1"), START);
         var end = START.plus(Duration.ofDays(7));
         assertThat(inbox.add(delivery("Ev1"), end)).isFalse();
         assertThat(inbox.unfinished(end)).hasSize(1);
         assertThat(inbox.unfinished(end.plusMillis(1))).isEmpty();
-        assertThat(inbox.add(delivery("Ev1"), end.plusMillis(1))).isTrue();
     }
 
     @Test
