@@ -14,6 +14,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunEntry;
@@ -175,15 +176,24 @@ public final class RunControlHandler {
             return rooms.findCluster(incoming, control.cluster());
         }
         var plan = control.plan().get();
-        var undo = recorder.findNewestRun(plan, rooms.clusters(incoming))
-                .filter(run -> run.state() == RunState.DONE)
-                .flatMap(KeyResultText::describeUndo);
+        var undo = describeUndo(incoming, plan);
         var none = "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.";
         return new RoomDirectory.NotFound(
                 held.isEmpty()
                         ? CommandRefusals.nothingDone(
                                 RefusalCode.UNKNOWN_PLAN, none, undo.orElse("Ask `status` to see the open plans."))
                         : CommandRefusals.unknownPlan("I did nothing.", plan, held.size()));
+    }
+
+    /// An old run that cannot be read must not fail a `stop`, which would then be held for ever.
+    private Optional<String> describeUndo(IncomingMessage incoming, String plan) {
+        try {
+            return recorder.findNewestRun(plan, rooms.clusters(incoming))
+                    .filter(run -> run.state() == RunState.DONE)
+                    .flatMap(KeyResultText::describeUndo);
+        } catch (StoreException _) {
+            return Optional.empty();
+        }
     }
 
     private List<RunQueue> findBusyQueues(IncomingMessage incoming, ParsedCommand.RunControl control) {

@@ -156,8 +156,12 @@ public final class RunRecorder {
         return writeAndNotify(entry, before.withEntry(entry), halt);
     }
 
-    /// Appends the intention to do a step. Returns false instead if somebody has said `stop`.
+    /// Appends the intention to do a step. Returns false instead if somebody has said `stop`. Throws StoreException
+    /// while a `stop` is held, because the store may take this write before it takes that one.
     public boolean appendUnlessStopped(RunId run, RunEvent.Intended event) {
+        if (!notifier.outage().heldStops().isEmpty()) {
+            throw new AuditRecord.StoreException("a `stop` is not recorded yet");
+        }
         var progress = progress(run);
         if (!progress.stopAsked() && progress.changesAnythingUpTo(event.mark())) {
             // In this order, a new plan is either not recorded, or already open when the listener looks.

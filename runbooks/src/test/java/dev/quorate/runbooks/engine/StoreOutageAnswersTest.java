@@ -81,4 +81,45 @@ final class StoreOutageAnswersTest {
         });
         assertThat(room.cluster.acts()).isEqualTo(acts);
     }
+
+    @Test
+    void a_held_stop_keeps_the_next_step_from_beginning_when_the_store_returns_amid_a_step() throws Exception {
+        var plan = room.plan();
+        var stop = room.said("alice", "stop", Addressing.ADDRESSED);
+        room.interceptor.before("Remove", () -> {
+            disk.breakDown();
+            room.hears(stop);
+            room.await(() -> hasTold("No step begins"));
+            disk.repair();
+        });
+        room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
+        room.await(() -> hasTold("is halted") || disk.openRuns().isEmpty());
+        assertThat(disk.openRuns()).as("the run after %s", room.cluster.acts()).hasSize(1);
+
+        var acts = List.copyOf(room.cluster.acts());
+        room.clock.advance(Duration.ofMinutes(1));
+        room.await(() -> {
+            room.tick();
+            return room.texts().stream().anyMatch(text -> text.startsWith("stopped"));
+        });
+        assertThat(room.cluster.acts()).isEqualTo(acts);
+    }
+
+    @Test
+    void a_stop_for_a_damaged_old_run_does_not_hold_up_a_bot_whose_store_works() throws Exception {
+        var plan = room.plan();
+        room.reply("bob", "deny " + plan + " because it is too late");
+        room.awaitEmptyInbox();
+        disk.unreadableRuns = disk.runs();
+
+        var answer = room.reply("alice", "stop " + plan).text();
+        room.tick();
+
+        assertThat(answer).contains("No run of plan");
+        assertThat(room.reply("alice", "health").text()).doesNotContain("I cannot save");
+    }
+
+    private boolean hasTold(String words) {
+        return room.texts().stream().anyMatch(text -> text.contains(words));
+    }
 }

@@ -42,6 +42,9 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     /// As when the database is unreachable.
     public volatile boolean refusesReads;
 
+    /// As when an event of these runs does not match its hash.
+    public volatile List<RunId> unreadableRuns = List.of();
+
     /// - `fatal`: the number of the write that fails, counted from 1
     public FailingStore(Store store, int fatal, Manner manner) {
         this.store = store;
@@ -111,6 +114,9 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
 
     @Override
     public List<RunEntry> entries(RunId run) {
+        if (unreadableRuns.contains(run)) {
+            throw new StoreException("an event of run " + run + " is damaged");
+        }
         return store.auditRecord().entries(run);
     }
 
