@@ -132,7 +132,10 @@ public final class ChangeLogFolder {
             }
             throw e;
         }
-        deletePaths(parts);
+        // A listing that ran meanwhile could miss both the merged file and its parts, and so show a gap.
+        synchronized (this) {
+            deletePaths(parts);
+        }
     }
 
     /// Copies record by record, so that a torn end of one file cannot hide the files after it.

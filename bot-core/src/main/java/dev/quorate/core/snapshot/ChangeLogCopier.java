@@ -210,13 +210,14 @@ final class ChangeLogCopier {
         }
     }
 
-    /// If a file was merged meanwhile, the next pass goes on from there, so that the copies get no hole.
+    /// A file is verified first, because its copy may replace those of its parts. If it was damaged, or merged
+    /// meanwhile, the next pass goes on from there, so that the copies get no hole.
     private void copyWaiting(List<ChangeLogFile> waiting, Cancellation cancel) throws IOException {
         if (!waiting.isEmpty() && waitingSince.isEmpty()) {
             waitingSince = Optional.of(clock.elapsed());
         }
         for (var file : waiting) {
-            if (!log.ports().folder().has(file)) {
+            if (!log.ports().folder().verify(file)) {
                 var _ = log.reindex();
                 return;
             }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -162,6 +163,24 @@ final class ChangeLogMergeTest {
 
         assertThat(home.toFile().list()).hasSize(PARTS);
         assertThat(readLog()).isEqualTo(records);
+    }
+
+    @Test
+    void the_parts_stay_while_the_folder_is_listed() throws Exception {
+        var listed = folder;
+        var merging = new FutureTask<>(() -> {
+            listed.merge(merge, Cancellation.NEVER);
+            return true;
+        });
+        synchronized (listed) {
+            var thread = Thread.ofPlatform().start(merging);
+            while (thread.isAlive() && (thread.getState() != Thread.State.BLOCKED || !listed.has(merge.result()))) {
+                Thread.onSpinWait();
+            }
+            assertThat(listed.list()).hasSize(PARTS + 1);
+        }
+        merging.get();
+        assertThat(listed.list()).containsOnlyKeys(merge.result());
     }
 
     @Test

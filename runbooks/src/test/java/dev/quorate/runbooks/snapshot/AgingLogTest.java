@@ -74,9 +74,11 @@ final class AgingLogTest {
             bot.after(Duration.ofSeconds(1));
             moments.add(new Moment(bot.clock.now().plusSeconds(1), bot.etcd.data));
             bot.after(Duration.ofSeconds(30));
-            assertThat(toListing(bot.logCopies.copies.keySet()).sizes().keySet())
-                    .as("the change is off-site at once")
-                    .anyMatch(copy -> copy.last() == bot.etcd.data.revision);
+            if (!bot.logCopies.refusesCopies) {
+                assertThat(toListing(bot.logCopies.copies.keySet()).sizes().keySet())
+                        .as("the change is off-site at once")
+                        .anyMatch(copy -> copy.last() == bot.etcd.data.revision);
+            }
         }
     }
 
@@ -165,6 +167,44 @@ final class AgingLogTest {
         bot.reinstall();
 
         assertRestores(50);
+    }
+
+    /// Returns a merged file of which only the first 60 changes are off-site.
+    private Path mergeWhileCopiesAreRefused() throws IOException {
+        write(60);
+        bot.logCopies.refusesCopies = true;
+        write(90);
+        return folder().pathOf(folder().list().keySet().stream()
+                .filter(file -> file.last() - file.first() > 60)
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private void catchUpAndReinstall() {
+        bot.logCopies.refusesCopies = false;
+        pause(30, Duration.ofMinutes(1));
+        bot.reinstall();
+    }
+
+    @Test
+    void files_that_are_merged_before_they_are_copied_restore_from_off_site() throws IOException {
+        mergeWhileCopiesAreRefused();
+
+        catchUpAndReinstall();
+
+        assertRestores(0, 59, 60, 100, 149);
+    }
+
+    @Test
+    void a_merged_file_that_is_damaged_before_it_is_copied_does_not_replace_its_parts() throws IOException {
+        var merged = mergeWhileCopiesAreRefused();
+        var bytes = Files.readAllBytes(merged);
+        bytes[bytes.length / 10] ^= 1;
+        Files.write(merged, bytes);
+
+        catchUpAndReinstall();
+
+        assertRestores(0, 58);
     }
 
     @ParameterizedTest

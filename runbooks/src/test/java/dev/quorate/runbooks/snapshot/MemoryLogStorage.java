@@ -20,6 +20,7 @@ final class MemoryLogStorage implements ChangeLogStorage {
     final Map<String, byte[]> copies = new HashMap<>();
     final List<Path> uploads = new ArrayList<>();
     boolean refusesDeletions;
+    boolean refusesCopies;
 
     /// Runs after each change of the copies.
     Runnable afterChange = () -> {};
@@ -32,6 +33,9 @@ final class MemoryLogStorage implements ChangeLogStorage {
 
     @Override
     public void put(Path file, Cancellation cancel) throws IOException {
+        if (refusesCopies) {
+            throw new IOException("the bucket is full");
+        }
         copies.put(file.toFile().getName(), Files.readAllBytes(file));
         uploads.add(file);
         afterChange.run();
