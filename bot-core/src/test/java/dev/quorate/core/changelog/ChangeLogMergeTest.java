@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
@@ -203,7 +204,7 @@ final class ChangeLogMergeTest {
     }
 
     /// Has a file of 100 bytes for each revision from 1 on, 30 seconds apart.
-    private static TreeMap<ChangeLogFile, Long> listFiles(int count) {
+    private static NavigableMap<ChangeLogFile, Long> listFiles(int count) {
         var sizes = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
         LongStream.rangeClosed(1, count).forEach(revision -> sizes.put(toFile(revision, Duration.ZERO), 100L));
         return sizes;
@@ -214,7 +215,7 @@ final class ChangeLogMergeTest {
         return new ChangeLogFile(TIMELINE, revision, revision, at, at);
     }
 
-    private static List<String> plan(TreeMap<ChangeLogFile, Long> sizes, long maxBytes, Long... snapshots) {
+    private static List<String> plan(NavigableMap<ChangeLogFile, Long> sizes, long maxBytes, Long... snapshots) {
         return ChangeLogMerge.plan(sizes, maxBytes, Set.of(snapshots)).stream()
                 .map(one -> one.result().first() + "-" + one.result().last())
                 .toList();
