@@ -202,21 +202,22 @@ public final class RunQueue {
     }
 
     /// Runs the plan in a platform thread of its own, because hashing its files would keep a carrier from the votes.
+    /// A simulation decides which thread goes next, and can do that only with virtual ones.
     public synchronized void execute(Permit permit, RunId run) {
         var absent = takePoller(RunObserver.lostHosts(permit.plan()));
         absent.limitTo(Optional.empty());
         var runner = new PlanRunner(permit, run, ports, cluster, absent, context);
         var planned = permit.plan().fingerprint();
-        runnerThread =
-                Optional.of(Thread.ofPlatform().daemon().name("run-" + run).start(() -> {
-                    cluster.names().pinNames(planned);
-                    try {
-                        runner.execute();
-                    } finally {
-                        cluster.names().unpinNames();
-                        returnedHosts.checkSoon();
-                    }
-                }));
+        var thread = context.clock().isRealTime() ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        runnerThread = Optional.of(thread.name("run-" + run).start(() -> {
+            cluster.names().pinNames(planned);
+            try {
+                runner.execute();
+            } finally {
+                cluster.names().unpinNames();
+                returnedHosts.checkSoon();
+            }
+        }));
     }
 
     /// Stops etcd on the retired hosts that have come back, if a check is due. `announce` gets the reports.
