@@ -386,7 +386,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             }
         } catch (AuditRecord.StoreException e) {
             // The chat may deliver it to the next bot.
-            if (shuttingDown.get() || !answerer.noteFailureIfOurs(e)) {
+            if (!answerer.noteFailureIfOurs(e)) {
                 throw e;
             }
             threads.execute(() -> answerer.answerUnstored(incoming, e));

@@ -5,6 +5,7 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.recording.Notifier;
 import java.util.ArrayList;
@@ -32,7 +33,15 @@ public final class InboxTracker {
 
     /// Stores the message durably and returns whether to answer it. Throws StoreException if it cannot be stored.
     public boolean storeIfNew(IncomingMessage incoming) {
-        return incoming.delivery().isEmpty() || inbox.add(incoming, clock.now());
+        try {
+            return incoming.delivery().isEmpty() || inbox.add(incoming, clock.now());
+        } catch (StoreException e) {
+            // A failed write may have been kept. The next bot would then answer a message that this one has refused.
+            if (inbox.unclaimed().contains(incoming)) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     /// Claims the message. Returns true if no bot has started it, or if it must be answered again.
@@ -69,7 +78,7 @@ public final class InboxTracker {
     public List<IncomingMessage> recoverUnfinished(
             Function<IncomingMessage, ReplayPolicy> policy, Predicate<IncomingMessage> isMissedStop) {
         var back = new ArrayList<IncomingMessage>();
-        for (var one : inbox.unfinished(clock.now())) {
+        for (var one : inbox.unfinished(clock.retentionTime())) {
             var incoming = one.incoming();
             var still = policy.apply(incoming);
             if (notifier.outage().wasHandled(incoming)) {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.RetentionClock;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.MemoryInbox;
 import dev.quorate.core.rehearsal.MemoryOutbox;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +29,18 @@ final class InboxTrackerTest {
     private final MemoryInbox inbox = new MemoryInbox();
     private final InboxTracker deliveries =
             new InboxTracker(inbox, new Notifier(new MemoryOutbox(), clock, List.of()), clock);
+
+    @Test
+    void a_start_with_a_clock_that_is_ahead_loses_no_stop() {
+        assertThat(deliveries.storeIfNew(STOP)).isTrue();
+        var lastRan = clock.now();
+        clock.set(Duration.ofDays(30));
+        var ahead = new RetentionClock(clock, new MemoryAuditRecord(), lastRan);
+        var restarted = new InboxTracker(inbox, new Notifier(new MemoryOutbox(), ahead, List.of()), ahead);
+
+        assertThat(restarted.recoverUnfinished(_ -> ReplayPolicy.ALWAYS, _ -> true))
+                .containsExactly(STOP);
+    }
 
     /// The sender was told that the stop failed, and another command may have taken effect since.
     @Test

@@ -44,7 +44,8 @@ final class FaultyChat implements ChatPort.Queued {
 
     @Override
     public void tellUnstored(Place place, Notice notice) {
-        throw new AssertionError("the outbox has refused " + notice);
+        world.process().blockIfDead();
+        world.people.read(new Outgoing(place, notice));
     }
 
     @Override

@@ -81,12 +81,24 @@ record FaultyStore(World world, SimulatedProcess process) implements AuditRecord
 
     @Override
     public boolean add(IncomingMessage incoming, Instant at) {
-        return written(() -> world.memory.inbox().add(incoming, at));
+        try {
+            return written(() -> world.memory.inbox().add(incoming, at));
+        } catch (StoreException e) {
+            if (!unclaimed().contains(incoming)) {
+                world.people.said.refusedByInbox(incoming);
+            }
+            throw e;
+        }
     }
 
     @Override
     public boolean claim(IncomingMessage incoming) {
-        return written(() -> world.memory.inbox().claim(incoming));
+        try {
+            return written(() -> world.memory.inbox().claim(incoming));
+        } catch (StoreException e) {
+            world.people.said.refusedByInbox(incoming);
+            throw e;
+        }
     }
 
     @Override

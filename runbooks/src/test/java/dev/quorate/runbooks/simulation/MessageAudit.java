@@ -25,6 +25,7 @@ final class MessageAudit {
     private final Map<Place, IncomingMessage> taken = new HashMap<>();
     private final Set<Place> places = new HashSet<>();
     private final Set<Place> answeredPrivately = new HashSet<>();
+    private final Set<Place> answeredFromMemory = new HashSet<>();
     private final Map<Place, Integer> effects = new HashMap<>();
     /// `PERSON VERB` of each vote and order on record: its line in the thread is the answer.
     private final List<String> inThread = new ArrayList<>();
@@ -43,6 +44,13 @@ final class MessageAudit {
         taken.put(incoming.place(), incoming);
     }
 
+    /// The bot answers such a message from memory. That answer is lost with the process, and the next process cannot
+    /// know of it. So it does not count, but whatever goes on record for the message does.
+    void refusedByInbox(IncomingMessage incoming) {
+        answeredFromMemory.add(incoming.place());
+        effects.putIfAbsent(incoming.place(), 0);
+    }
+
     /// Counts an answer shown where the user wrote. Reports of an interruption or a failed write do not count. One
     /// private answer may go beside the room's, with the lines that the room must not see.
     void shown(Outgoing told) {
@@ -51,7 +59,7 @@ final class MessageAudit {
         if (isAnswer(told)) {
             var isFirstPrivate =
                     told.notice().audience() == Notice.Audience.CONFIDENTIAL && answeredPrivately.add(told.place());
-            effect(told.place(), beside || isFirstPrivate ? 0 : 1);
+            effect(told.place(), beside || isFirstPrivate || answeredFromMemory.remove(told.place()) ? 0 : 1);
         }
     }
 
