@@ -26,9 +26,11 @@ import java.util.stream.Stream;
 /// Decides which snapshots may go. Pure.
 ///
 /// - `isOwn`: whether this bot saved it
+/// - `isScheduled`: whether a schedule took it. The note of an old off-site copy does not say
 /// - `inUse`: the paths and the file names that open plans name
 /// - `retentionTime`: the time by which ages are judged
-record ExpiredSnapshotFinder(Predicate<Snapshot> isOwn, Set<String> inUse, Instant retentionTime) {
+record ExpiredSnapshotFinder(
+        Predicate<Snapshot> isOwn, Predicate<Snapshot> isScheduled, Set<String> inUse, Instant retentionTime) {
 
     /// So long after a restore, people can still go back further.
     private static final Duration WAY_BACK = ChangeLogCatalog.MAX_AGE;
@@ -50,8 +52,7 @@ record ExpiredSnapshotFinder(Predicate<Snapshot> isOwn, Set<String> inUse, Insta
         var ofPlans = findUnneeded(known, isOwn.and(isOfPlan), OF_PLANS, OF_PLANS.keep())
                 .filter(this::hasOutlivedPurpose)
                 .filter(one -> !known.lineage().snapshots().restored().equals(Optional.of(one.fileName())));
-        var scheduled = schedule.stream()
-                .flatMap(one -> findUnneeded(known, isOwn.and(Snapshot::isScheduled), one, one.keep()));
+        var scheduled = schedule.stream().flatMap(one -> findUnneeded(known, isOwn.and(isScheduled), one, one.keep()));
         return Stream.concat(ofPlans, scheduled).map(Snapshot::fileName).collect(Collectors.toSet());
     }
 
@@ -68,7 +69,7 @@ record ExpiredSnapshotFinder(Predicate<Snapshot> isOwn, Set<String> inUse, Insta
     Set<String> findDispensable(ClusterState known, SnapshotSchedule schedule) {
         return findUnneeded(
                         known,
-                        isOwn.and(Snapshot::isScheduled),
+                        isOwn.and(isScheduled),
                         schedule,
                         RetentionPolicy.keepLast(schedule.keep().last()))
                 .map(Snapshot::fileName)

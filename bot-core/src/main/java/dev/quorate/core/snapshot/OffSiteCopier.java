@@ -261,7 +261,8 @@ final class OffSiteCopier {
         Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
                 || (series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
-        var expired = new ExpiredSnapshotFinder(isOwn, Set.of(), clock.retentionTime())
+        Predicate<Snapshot> isScheduled = one -> one.isScheduled() || ownUnnumbered.contains(one.fileName());
+        var expired = new ExpiredSnapshotFinder(isOwn, isScheduled, Set.of(), clock.retentionTime())
                 .findExpired(index.withoutObservation(), Optional.of(schedule));
         var hasDeleted = false;
         for (var copy : there.undamaged().toList().reversed()) {

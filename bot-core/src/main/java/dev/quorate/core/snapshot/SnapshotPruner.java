@@ -64,6 +64,7 @@ record SnapshotPruner(SnapshotIndex index, Supplier<Set<String>> snapshotsInUse)
                                         .sequence()
                                         .map(Provenance.Sequence::series)
                                         .equals(series)),
+                Snapshot::isScheduled,
                 snapshotsInUse.get(),
                 index.clock().retentionTime());
         var here = rule.apply(finder, alone);

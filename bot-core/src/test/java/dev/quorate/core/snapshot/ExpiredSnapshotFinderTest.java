@@ -79,7 +79,8 @@ final class ExpiredSnapshotFinderTest {
 
     private void prune(String... inUse) {
         var catalog = catalog();
-        var expired = new ExpiredSnapshotFinder(_ -> true, Set.of(inUse), START.plusSeconds(21_600L * taken))
+        var expired = new ExpiredSnapshotFinder(
+                        _ -> true, Snapshot::isScheduled, Set.of(inUse), START.plusSeconds(21_600L * taken))
                 .findExpired(
                         new ClusterState(
                                 new ClusterName("prod"),
@@ -293,7 +294,7 @@ final class ExpiredSnapshotFinderTest {
     }
 
     private Set<String> findExpired(Instant now, Instant retentionTime, String... inUse) {
-        return new ExpiredSnapshotFinder(_ -> true, Set.of(inUse), retentionTime)
+        return new ExpiredSnapshotFinder(_ -> true, Snapshot::isScheduled, Set.of(inUse), retentionTime)
                 .findExpired(observe(now), Optional.of(schedule));
     }
 
