@@ -1,19 +1,19 @@
 package dev.quorate.core.recording;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.ForwardingClock;
 import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 
 /// A clock whose `retentionTime` follows the bot's uptime, so that a wrong wall clock deletes nothing.
 ///
 /// Once in each day of uptime, it catches up by the lead that the wall clock had during all of that day. So it
 /// learns of downtime and of a corrected clock within two days. It is stored, because a bot may start while the
 /// wall clock is wrong.
-public final class RetentionClock implements Clock {
+public final class RetentionClock implements ForwardingClock {
     private static final String SUMMARY = "retention-clock";
     private static final Duration CATCH_UP_INTERVAL = Duration.ofDays(1);
 
@@ -64,37 +64,7 @@ public final class RetentionClock implements Clock {
     }
 
     @Override
-    public Instant now() {
-        return clock.now();
-    }
-
-    @Override
-    public Duration elapsed() {
-        return clock.elapsed();
-    }
-
-    @Override
-    public String bootId() {
-        return clock.bootId();
-    }
-
-    @Override
-    public <T> Measured<T> measureStall(Supplier<T> wait) {
-        return clock.measureStall(wait);
-    }
-
-    @Override
-    public Duration recentStall() {
-        return clock.recentStall();
-    }
-
-    @Override
-    public boolean isRealTime() {
-        return clock.isRealTime();
-    }
-
-    @Override
-    public void pause(Duration time) throws InterruptedException {
-        clock.pause(time);
+    public Clock clock() {
+        return clock;
     }
 }
