@@ -74,7 +74,7 @@ public record MessageAnswerer(InboxTracker inbox, CommandDispatcher dispatch, No
             Thread.currentThread().interrupt();
         } catch (StoreException e) {
             if (noteFailureIfOurs(e) && dispatch.replayPolicy(incoming) == ReplayPolicy.ALWAYS) {
-                notifier.outage().heldStops().add(incoming);
+                notifier.outage().heldStops().putIfAbsent(incoming, Optional.empty());
                 var text = "I cannot record this `stop` yet, because " + e.getMessage() + ". No step begins until I"
                         + " can write again, and then I stop the run. If I am restarted before that, say `stop` again.";
                 notifier.reportFailure(incoming.place(), "", text);
@@ -98,9 +98,11 @@ public record MessageAnswerer(InboxTracker inbox, CommandDispatcher dispatch, No
     /// Throws StoreException if one still cannot be recorded. No run may continue then.
     public void applyHeldStops() {
         try {
-            for (var stop : notifier.outage().heldStops()) {
-                dispatch.answer(stop, Optional.empty());
-                notifier.outage().heldStops().remove(stop);
+            for (var stop : notifier.outage().heldStops().entrySet()) {
+                if (stop.getValue().map(dispatch.runControl()::isStopMissing).orElse(true)) {
+                    dispatch.answer(stop.getKey(), Optional.empty());
+                }
+                notifier.outage().heldStops().remove(stop.getKey());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -289,7 +289,7 @@ public final class RunControlHandler {
         // The state right after the command. The run may have moved on by the time somebody reads it.
         RunState state;
         if (action == RunAction.STOP) {
-            var received = recorder.appendIfOpen(run.run(), event);
+            var received = appendOrHoldStop(incoming, run, event);
             if (received.isEmpty()) {
                 notifier.refuse(incoming, refuseNoRun(queue));
                 return;
@@ -311,6 +311,24 @@ public final class RunControlHandler {
                     run.run(), run.digest().brief(), state, "heard: " + commandWord(action), Optional.empty());
             notifier.tell(incoming.place(), heard);
         }
+    }
+
+    private Optional<RunProgress> appendOrHoldStop(IncomingMessage incoming, RunProgress run, RunEvent stop) {
+        try {
+            return recorder.appendIfOpen(run.run(), stop);
+        } catch (StoreException e) {
+            var refused = new RunEntry(run.run(), run.sequence() + 1, clock.now(), stop);
+            notifier.outage().heldStops().put(incoming, Optional.of(refused));
+            throw e;
+        }
+    }
+
+    /// Whether the run is still open and lacks this stop. A write that has failed may have been kept.
+    boolean isStopMissing(RunEntry refused) {
+        return recorder.openRuns().stream().anyMatch(run -> run.run().equals(refused.run()))
+                && recorder.entries(refused.run()).stream()
+                        .noneMatch(entry -> entry.sequence() >= refused.sequence()
+                                && entry.event().equals(refused.event()));
     }
 
     private static String commandWord(RunAction action) {

@@ -4,13 +4,13 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.run.RunEntry;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +30,7 @@ public final class StoreOutage {
     private static final int MAX_HANDLED_MESSAGES = 10_000;
 
     private final SequencedSet<String> handledMessages = new LinkedHashSet<>();
-    private final Set<IncomingMessage> heldStops = ConcurrentHashMap.newKeySet();
+    private final Map<IncomingMessage, Optional<RunEntry>> heldStops = new ConcurrentHashMap<>();
     private final AtomicBoolean isAnnounced = new AtomicBoolean();
     private volatile Optional<String> writeFailure = Optional.empty();
     private volatile Optional<String> fullDisk = Optional.empty();
@@ -121,8 +121,9 @@ public final class StoreOutage {
         return incoming.delivery().map(id -> incoming.place().chat() + " " + id);
     }
 
-    /// The stops that could not be recorded. They come before any run continues.
-    public Set<IncomingMessage> heldStops() {
+    /// The stops that could not be recorded, each with the entry that the store has refused, if it came that far. They
+    /// come before any run continues.
+    public Map<IncomingMessage, Optional<RunEntry>> heldStops() {
         return heldStops;
     }
 }

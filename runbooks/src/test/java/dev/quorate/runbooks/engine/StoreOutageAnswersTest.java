@@ -3,6 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.OutboxBot;
@@ -103,6 +104,23 @@ final class StoreOutageAnswersTest {
             return room.texts().stream().anyMatch(text -> text.startsWith("stopped"));
         });
         assertThat(room.cluster.acts()).isEqualTo(acts);
+    }
+
+    @Test
+    void a_held_stop_that_the_store_has_kept_is_recorded_once() throws Exception {
+        var plan = room.plan();
+        room.interceptor.before("Remove", () -> {
+            disk.losesNextAnswer = true;
+            room.hears(room.said("alice", "stop", Addressing.ADDRESSED));
+            room.await(() -> hasTold("No step begins"));
+            room.tick();
+        });
+        room.hears(room.said("bob", "approve " + plan, Addressing.ADDRESSED));
+        room.awaits(RunState.STOPPED);
+
+        assertThat(disk.entries(disk.openRuns().getFirst()))
+                .filteredOn(entry -> entry.event() instanceof RunEvent.StopAsked)
+                .hasSize(1);
     }
 
     @Test

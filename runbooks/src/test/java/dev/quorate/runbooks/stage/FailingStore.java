@@ -45,6 +45,9 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     /// As when an event of these runs does not match its hash.
     public volatile List<RunId> unreadableRuns = List.of();
 
+    /// The next event is written, and its writer is told that the write has failed.
+    public volatile boolean losesNextAnswer;
+
     /// - `fatal`: the number of the write that fails, counted from 1
     public FailingStore(Store store, int fatal, Manner manner) {
         this.store = store;
@@ -87,6 +90,11 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
         writes++;
         var fails = !repaired && (writes == fatal || (writes > fatal && isForGood()));
         eventFailed = isEvent ? fails : eventFailed;
+        if (isEvent && losesNextAnswer) {
+            losesNextAnswer = false;
+            var _ = change.get();
+            throw new StoreException("the disk reports an error");
+        }
         if (!fails) {
             return change.get();
         }
