@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.CompletionItem;
-import dev.quorate.core.command.EtcdctlCall;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.intake.AckHandler;
 import dev.quorate.core.intake.Autocompleter;
@@ -21,6 +20,7 @@ import dev.quorate.core.intake.InboxTracker;
 import dev.quorate.core.intake.IncidentLookup;
 import dev.quorate.core.intake.InquiryHandler;
 import dev.quorate.core.intake.MessageAnswerer;
+import dev.quorate.core.intake.MessageReceiver;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.OtherChatAdvice;
 import dev.quorate.core.intake.PageLinkHandler;
@@ -39,8 +39,6 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Phrase;
-import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.ChatPort;
@@ -51,7 +49,6 @@ import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
-import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.recording.AdviceMemory;
@@ -87,8 +84,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -116,10 +111,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final VoteHandler votes;
 
     private final People people;
-    private final CommandDispatcher dispatch;
-    private final MessageThrottle throttle;
-    private final InboxTracker inboxTracker;
     private final MessageAnswerer answerer;
+    private final MessageReceiver receiver;
     private final Store store;
     private final RunResumer runResumer;
     private final Watch watch;
@@ -127,9 +120,6 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final PageLinkHandler page;
     private final Clock clock;
     private final AtomicBoolean shuttingDown = new AtomicBoolean();
-    /// True while the messages left over from before the start are being answered in order.
-    private final AtomicBoolean answeringBacklog = new AtomicBoolean();
-    private final Set<Thread> answering = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final KeyWorkQueue keyWork;
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
@@ -146,8 +136,6 @@ public final class Engine implements MessageHandler, AutoCloseable {
         endpointChooser = EndpointChooser.forClusters(readers);
         recorder = new RunRecorder(
                 store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
-        throttle = new MessageThrottle(parts.rateLimit(), people, clock);
-        inboxTracker = new InboxTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);
         keyWork = new KeyWorkQueue(clock);
         var planning = new PlanFactory(parts.runbooks(), keyWork);
@@ -236,7 +224,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 () -> snapshots,
                 clock);
         var hints = new HintHandler(planning, rooms, recorder, clusterQuestions, clock);
-        dispatch = new CommandDispatcher(
+        var dispatch = new CommandDispatcher(
                 new CommandGuide(
                         grammar,
                         rooms,
@@ -276,7 +264,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new RunControlHandler(rooms, recorder, notifier, people, policy, approvers, otherChats, expiry, clock),
                 new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new AckHandler(people, rooms, notifier, watch));
-        answerer = new MessageAnswerer(inboxTracker, dispatch, notifier, store.outbox());
+        answerer = new MessageAnswerer(
+                new InboxTracker(store.inbox(), notifier, clock), dispatch, notifier, store.outbox());
+        var throttle = new MessageThrottle(parts.rateLimit(), people, clock);
+        receiver = new MessageReceiver(throttle, answerer, threads, shuttingDown::get);
         runResumer = new RunResumer(rooms, recorder, votes, policy, parts.people(), notifier, expiry, clock);
     }
 
@@ -306,23 +297,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         rooms.queues().forEach(queue -> revisionTracker.preload(queue.name()));
         watch.resumeIncidents();
         var left = new ArrayList<IncomingMessage>();
-        runResumer.resumeAll(continuity, () -> {
-            answerer.applyHeldStops();
-            left.addAll(inboxTracker.recoverUnfinished(
-                    incoming -> dispatch.replayPolicy(incoming, continuity), dispatch::isMissedStop));
-            left.stream().filter(dispatch::stopsRun).forEach(this::answer);
-        });
-        if (left.isEmpty()) {
-            return;
-        }
-        answeringBacklog.set(true);
-        threads.execute(() -> {
-            try {
-                left.forEach(this::answer);
-            } finally {
-                answeringBacklog.set(false);
-            }
-        });
+        runResumer.resumeAll(continuity, () -> left.addAll(receiver.recoverAndApplyStops(continuity)));
+        receiver.answerBacklog(left);
     }
 
     /// Start it after `recover`, so that it knows the open runs.
@@ -368,29 +344,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         handleStoredMessages();
     }
 
-    /// Masks passwords, limits the rate, and stores the message. It is answered once, on another thread.
     @Override
     public void handle(IncomingMessage typed) {
-        var incoming = typed.withText(EtcdctlCall.maskPasswords(typed.text()));
-        switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
-            case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
-            case MessageThrottle.Admitted _ when notifier.outage().wasHandled(incoming) -> {}
-            case MessageThrottle.Admitted _ -> storeAndAnswer(incoming);
-        }
-    }
-
-    private void storeAndAnswer(IncomingMessage incoming) {
-        try {
-            if (inboxTracker.storeIfNew(incoming)) {
-                threads.execute(() -> answer(incoming));
-            }
-        } catch (AuditRecord.StoreException e) {
-            // The chat may deliver it to the next bot.
-            if (!answerer.noteFailureIfOurs(e)) {
-                throw e;
-            }
-            threads.execute(() -> answerer.answerUnstored(incoming, e));
-        }
+        receiver.receive(typed);
     }
 
     /// Tries the store, and tells every room once that it refuses writes, or takes them again. Call it every few
@@ -406,14 +362,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Answers messages that were stored but not started, because another bot on the same store received them.
     /// With several bots, call it several times a second.
     public void handleStoredMessages() {
-        if (!answeringBacklog.get() && notifier.outage().recheck(store.outbox()).isEmpty()) {
-            inboxTracker.takeUnclaimed().forEach(incoming -> threads.execute(() -> answer(incoming)));
-        }
-    }
-
-    private void refuseThrottled(IncomingMessage incoming, Refusal refusal) {
-        LOG.warn("{} says too much at once; not all of it is heard", incoming.account());
-        threads.execute(() -> notifier.refuseToAsker(incoming, refusal));
+        receiver.answerUnclaimed();
     }
 
     /// Answers from memory, and waits for nothing.
@@ -499,9 +448,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                     return false;
                 }
             }
-            for (var thread : answering) {
-                var _ = thread.join(answersUntil.minus(clock.elapsed()));
-            }
+            receiver.awaitAnswers(() -> answersUntil.minus(clock.elapsed()));
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -525,32 +472,6 @@ public final class Engine implements MessageHandler, AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private void answer(IncomingMessage incoming) {
-        answering.add(Thread.currentThread());
-        try {
-            if (shuttingDown.get()) {
-                deferUntilRestart(incoming);
-            } else {
-                answerer.answerStored(incoming);
-            }
-        } finally {
-            answering.remove(Thread.currentThread());
-        }
-    }
-
-    /// During shutdown, a delivered message stays stored and is answered after the restart. Any other is dropped.
-    private void deferUntilRestart(IncomingMessage incoming) {
-        if (incoming.delivery().isEmpty()) {
-            notifier.refuseToAsker(
-                    incoming,
-                    new Refusal(
-                            RefusalCode.BOT_UNAVAILABLE,
-                            "I did nothing.",
-                            "I am shutting down.",
-                            "Send it again after Quorate has restarted."));
         }
     }
 }

@@ -44,6 +44,8 @@ public record MessageAnswerer(InboxTracker inbox, CommandDispatcher dispatch, No
     private void onClaimFailed(IncomingMessage incoming, StoreException failure) {
         if (!noteFailureIfOurs(failure)) {
             reportFailure(incoming, failure);
+        } else if (isStop(incoming) && notifier.outage().markHandled(incoming)) {
+            holdStop(incoming, failure);
         } else if (!dispatch.needsStore(incoming)) {
             answerUnstored(incoming, failure);
         } else if (notifier.outage().markHandled(incoming)) {
@@ -73,15 +75,23 @@ public record MessageAnswerer(InboxTracker inbox, CommandDispatcher dispatch, No
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (StoreException e) {
-            if (noteFailureIfOurs(e) && dispatch.replayPolicy(incoming) == ReplayPolicy.ALWAYS) {
-                notifier.outage().heldStops().putIfAbsent(incoming, Optional.empty());
-                var text = "I cannot record this `stop` yet, because " + e.getMessage() + ". No step begins until I"
-                        + " can write again, and then I stop the run. If I am restarted before that, say `stop` again.";
-                notifier.reportFailure(incoming.place(), "", text);
+            if (noteFailureIfOurs(e) && isStop(incoming)) {
+                holdStop(incoming, e);
             } else {
                 reportFailure(incoming, e);
             }
         }
+    }
+
+    private boolean isStop(IncomingMessage incoming) {
+        return dispatch.replayPolicy(incoming) == ReplayPolicy.ALWAYS;
+    }
+
+    private void holdStop(IncomingMessage incoming, StoreException failure) {
+        notifier.outage().heldStops().putIfAbsent(incoming, Optional.empty());
+        var text = "I cannot record this `stop` yet, because " + failure.getMessage() + ". No step begins until I"
+                + " can write again, and then I stop the run. If I am restarted before that, say `stop` again.";
+        notifier.reportFailure(incoming.place(), "", text);
     }
 
     private void reportFailure(IncomingMessage incoming, StoreException failure) {
@@ -99,10 +109,13 @@ public record MessageAnswerer(InboxTracker inbox, CommandDispatcher dispatch, No
     public void applyHeldStops() {
         try {
             for (var stop : notifier.outage().heldStops().entrySet()) {
+                // The next bot would repeat a stop that the inbox has as not begun.
+                var _ = inbox.claim(stop.getKey());
                 if (stop.getValue().map(dispatch.runControl()::isStopMissing).orElse(true)) {
                     dispatch.answer(stop.getKey(), Optional.empty());
                 }
                 notifier.outage().heldStops().remove(stop.getKey());
+                inbox.markDone(stop.getKey());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

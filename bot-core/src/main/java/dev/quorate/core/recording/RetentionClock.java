@@ -13,6 +13,9 @@ import java.util.List;
 /// Once in each day of uptime, it catches up by the lead that the wall clock had during all of that day. So it
 /// learns of downtime and of a corrected clock within two days. It is stored, because a bot may start while the
 /// wall clock is wrong.
+///
+/// A wall clock that is behind sets it back at once. What is written meanwhile looks too old after the correction,
+/// and so stays until it has caught up.
 public final class RetentionClock implements ForwardingClock {
     private static final String SUMMARY = "retention-clock";
     private static final Duration CATCH_UP_INTERVAL = Duration.ofDays(1);
@@ -26,6 +29,9 @@ public final class RetentionClock implements ForwardingClock {
 
         State after(Duration uptime, Instant wallTime) {
             var next = time.plus(uptime);
+            if (wallTime.isBefore(next)) {
+                return startingAt(wallTime, wallTime);
+            }
             var lead = Collections.min(List.of(leastLead, Duration.between(next, wallTime)));
             return observed.plus(uptime).compareTo(CATCH_UP_INTERVAL) < 0
                     ? new State(next, observed.plus(uptime), lead)
@@ -48,7 +54,7 @@ public final class RetentionClock implements ForwardingClock {
 
     @Override
     public Instant retentionTime() {
-        return Collections.min(List.of(advance().time(), clock.now()));
+        return advance().time();
     }
 
     /// Call it at the start, and then about once a minute.

@@ -71,6 +71,19 @@ final class RetentionClockTest {
     }
 
     @Test
+    void what_is_dated_by_a_clock_that_is_behind_does_not_age_by_the_correction() {
+        runForHours(20);
+        wall.set(MONTH.negated());
+        var written = wall.now();
+        clock.save();
+        wall.set(MONTH);
+        restartAfter(Duration.ZERO);
+        runForHours(25);
+
+        assertThat(clock.retentionTime()).isEqualTo(written.plus(Duration.ofHours(25)));
+    }
+
+    @Test
     void it_catches_up_with_downtime_within_two_days_although_the_bot_restarts_often() {
         restartAfter(MONTH);
         assertThat(clock.retentionTime()).isEqualTo(START);
