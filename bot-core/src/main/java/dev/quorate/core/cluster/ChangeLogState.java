@@ -182,11 +182,13 @@ public record ChangeLogState(
     }
 
     /// Returns how far the history of the first snapshot went, if the cluster had left it by the time of the second.
-    Optional<Position> findBreakBetween(Snapshot before, Snapshot after) {
+    /// A date in the future does not show that the second was taken after the log's end.
+    Optional<Position> findBreakBetween(Snapshot before, Snapshot after, Instant now) {
         var fell = spans.stream()
                 .filter(span -> span.snapshots().getFirst().fileName().equals(before.fileName()))
                 .map(Span::last)
-                .filter(end -> after.revision() < end.revision() && after.at().isAfter(end.at()));
+                .filter(end -> after.revision() < end.revision() && after.at().isAfter(end.at()))
+                .filter(_ -> !after.isDatedAfter(now));
         var noticed = interruptions.stream()
                 .filter(one -> one.cause() == Cause.BREAK
                         && one.noticed().isAfter(before.at())

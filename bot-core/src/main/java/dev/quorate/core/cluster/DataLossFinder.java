@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,10 +23,12 @@ final class DataLossFinder {
     private final List<KeyCountTrend> endedTrends = new ArrayList<>();
     private final Set<Provenance.KeysLost> lossesSinceBreak = new HashSet<>();
     private final List<Snapshot> beforeBacklogs = new ArrayList<>();
+    private final Instant now;
     private Optional<KeyCountTrend> currentTrend = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
-    DataLossFinder(List<Snapshot> oldestFirst, ChangeLogState log) {
+    DataLossFinder(List<Snapshot> oldestFirst, ChangeLogState log, Instant now) {
+        this.now = now;
         for (var at = 0; at < oldestFirst.size(); at++) {
             var one = oldestFirst.get(at);
             if (at > 0) {
@@ -96,11 +99,11 @@ final class DataLossFinder {
         }
     }
 
-    private static Optional<String> findBreak(Snapshot before, Snapshot after, ChangeLogState log) {
+    private Optional<String> findBreak(Snapshot before, Snapshot after, ChangeLogState log) {
         if (after.revision() < before.revision()) {
             return Optional.of("the revision fell from " + before.revision() + " to " + after.revision());
         }
-        return log.findBreakBetween(before, after)
+        return log.findBreakBetween(before, after, now)
                 .map(end -> "the cluster left the history that I had logged up to revision " + end.revision());
     }
 

@@ -80,7 +80,8 @@ public final class SnapshotCatalog {
                         .filter(SnapshotCatalog::isTrustworthy)
                         .map(intended::subtractFrom)
                         .toList(),
-                log);
+                log,
+                now);
         settled = Stream.concat(
                         Stream.of(lineage.snapshots().settled()),
                         ordered.stream().map(one -> one.provenance().history().settled()))
