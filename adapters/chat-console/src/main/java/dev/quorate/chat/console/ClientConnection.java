@@ -43,7 +43,6 @@ final class ClientConnection {
     }
 
     void serve() {
-        sendQueue.start();
         try {
             handleRequests(new BoundedLineReader(channel, ConsoleProtocol.MAX_REQUEST_BYTES));
         } catch (IOException e) {

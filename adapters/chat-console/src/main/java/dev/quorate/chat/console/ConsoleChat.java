@@ -209,7 +209,12 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
                 channel.close();
                 return;
             }
+            client.sendQueue().start();
             clients.add(client);
+            // `close` may have missed this client, which would then talk to a bot that has ended.
+            if (!listener.channel().isOpen()) {
+                client.sendQueue().closeAfterQueued();
+            }
             Thread.ofVirtual().name("console-guest").start(() -> {
                 client.serve();
                 clients.remove(client);

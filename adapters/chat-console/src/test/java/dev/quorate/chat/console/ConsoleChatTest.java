@@ -399,4 +399,16 @@ final class ConsoleChatTest {
             assertThat(socket).doesNotExist();
         }
     }
+
+    @Test
+    void a_client_that_arrives_during_a_reload_does_not_stay_with_the_closed_bot() throws Exception {
+        fixture.close();
+        fixture = new ConsoleFixture(socket, false, channel -> {
+            fixture.close();
+            return SocketPeer.fromKernel(channel);
+        });
+        try (var rawClient = fixture.rawClient()) {
+            assertThat(rawClient.read()).isInstanceOf(BoundedLineReader.End.class);
+        }
+    }
 }
