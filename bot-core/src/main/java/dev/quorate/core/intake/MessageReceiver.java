@@ -131,8 +131,8 @@ public final class MessageReceiver {
                     new Refusal(
                             RefusalCode.BOT_UNAVAILABLE,
                             "I did nothing.",
-                            "I am shutting down.",
-                            "Send it again after Quorate has restarted."));
+                            "I am shutting down or reloading.",
+                            "Send it again when I am back."));
         }
     }
 }

@@ -58,6 +58,7 @@ final class ChangeLogJob {
     private final List<Loop> loops = new ArrayList<>();
     private volatile Duration startedAt;
     private Duration nextCleanupAt;
+    private boolean wasLagging;
 
     /// - `isLeading`: throws once the work must end
     /// - `isRunning`: whether a plan is changing this cluster
@@ -168,13 +169,17 @@ final class ChangeLogJob {
     private Duration keepHouse() throws IOException {
         var progress = log.recorder().progress();
         var lag = clock.elapsed().minus(Collections.max(List.of(progress.completeAt(), startedAt)));
+        var isLagging = lag.compareTo(MAX_LAG) > 0;
+        // After a pause of the whole bot, the recorder gets one round to catch up.
+        var isBehind = isLagging && (wasLagging || progress.failure().isPresent());
+        wasLagging = isLagging;
         log.setFault(
                 ChangeLogState.Fault.BEHIND,
-                lag.compareTo(MAX_LAG) <= 0
-                        ? Optional.empty()
-                        : Optional.of(progress.failure()
+                isBehind
+                        ? Optional.of(progress.failure()
                                 .map(IoErrorText::describe)
-                                .orElse("I receive the changes more slowly than clients write them")));
+                                .orElse("I receive the changes more slowly than clients write them"))
+                        : Optional.empty());
         earlySnapshots.update(log.refresh());
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());

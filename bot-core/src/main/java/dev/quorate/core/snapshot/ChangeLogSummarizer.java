@@ -2,7 +2,6 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.RestorePoint;
@@ -20,12 +19,13 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
     /// changes up to a stretch's oldest snapshot get no entry, because the log has no earlier values for them.
     ChangeSummary summarize(ChangeLogCatalog catalog, ChangeQuery query) throws IOException {
         var counter = new ChangeCounter(query, from, to);
+        var now = index.clock().now();
 
         for (var stretch : catalog.stretches()) {
             var isLast = stretch.equals(catalog.stretches().getLast());
             var later = stretch.bases().stream()
                     .findFirst()
-                    .filter(newest -> isLast && newest.at().isAfter(to));
+                    .filter(newest -> isLast && newest.at().isAfter(to) && !newest.isDatedAfter(now));
             var oldest =
                     stretch.toSpan(false).map(span -> span.first().revision()).orElse(0L);
             if (!stretch.end().at().isBefore(from) && !stretch.start().at().isAfter(to)) {
@@ -34,9 +34,11 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
                 var end = isLast && later.isEmpty() ? Instant.MAX : to;
                 var first = stretch.start().revision() + 1;
                 var files = stretch.listFiles(first, stretch.end().revision()).stream()
-                        .filter(file -> (!file.to().isBefore(from) || file.last() > baseRevision)
-                                && !file.from().isAfter(end));
-                count(counter, readUntil(end, reading.open(files.toList(), first)), base, oldest);
+                        .dropWhile(file -> file.last() <= baseRevision
+                                && (file.to().isBefore(from) || Snapshot.isInFuture(file.from(), now)))
+                        .filter(file -> !file.from().isAfter(end));
+                var changes = new PlausiblyDatedChanges(reading.open(files.toList(), first)::nextChange, from, now);
+                count(counter, readUntil(end, changes), base, oldest);
             }
             if (later.isPresent()) {
                 var first = later.get().revision() + 1;
@@ -48,11 +50,11 @@ record ChangeLogSummarizer(SnapshotIndex index, ChangeLogReading reading, Instan
     }
 
     /// The answer must not depend on where a file ends, which a merge changes.
-    private static ChangeCounter.Changes readUntil(Instant end, ChangeLogReader reader) {
+    private static ChangeCounter.Changes readUntil(Instant end, ChangeCounter.Changes changes) {
         return () -> {
-            var next = reader.nextChange();
+            var next = changes.next();
             while (next.isPresent() && next.get().at().isAfter(end)) {
-                next = reader.nextChange();
+                next = changes.next();
             }
             return next;
         };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.changelog.ChangeLogListing;
+import dev.quorate.core.changelog.ChangeSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,5 +221,33 @@ final class AgingLogTest {
         assertRestores(0, 100, 149, 152, 200, 301);
         bot.reinstall();
         assertRestores(1, 148, 153);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, -30})
+    void changes_lists_what_was_logged_while_the_clock_was_wrong(int days) throws IOException {
+        write(3);
+        bot.clock.set(Duration.ofDays(days));
+        write(2);
+        bot.clock.set(Duration.ofDays(-days));
+        write(1);
+
+        var now = bot.clock.now();
+        assertThat(bot.summarize(now.minus(Duration.ofDays(1)), now).prefixes())
+                .filteredOn(prefix -> prefix.name().startsWith("/key"))
+                .extracting(ChangeSummary.Prefix::written)
+                .containsExactly(6L);
+    }
+
+    @Test
+    void the_recorder_gets_one_round_to_catch_up_after_a_pause_of_the_whole_bot() {
+        write(1);
+        bot.etcd.isSlow = true;
+        bot.after(Duration.ofSeconds(1));
+        bot.after(Duration.ofSeconds(70));
+        assertThat(bot.room).isEmpty();
+
+        bot.after(Duration.ofSeconds(1));
+        assertThat(bot.room).singleElement().asString().contains("more slowly than clients write");
     }
 }

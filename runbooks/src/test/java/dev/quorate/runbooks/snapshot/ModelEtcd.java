@@ -28,6 +28,10 @@ final class ModelEtcd implements SnapshotReader, ForwardingEtcdReader {
     ModelData data = new ModelData();
     ClusterId id = Scene.CLUSTER;
     boolean isUp = true;
+
+    /// A change watch does not hear the current revision yet.
+    boolean isSlow;
+
     final ModelFolder folder;
     int starts;
     /// For each snapshot that the cluster has sent, how often it had started by then.
@@ -102,6 +106,8 @@ final class ModelEtcd implements SnapshotReader, ForwardingEtcdReader {
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         var process = starts;
-        return new ModelWatch(id, () -> Optional.of(data).filter(_ -> isUp && process == starts), (_, _) -> {});
+        var watch = new ModelWatch(id, () -> Optional.of(data).filter(_ -> isUp && process == starts), (_, _) -> {});
+        watch.isSlow = () -> isSlow;
+        return watch;
     }
 }

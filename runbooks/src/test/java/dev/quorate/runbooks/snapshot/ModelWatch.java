@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// A watch on one process that serves [ModelData].
@@ -24,6 +25,8 @@ final class ModelWatch implements ChangeWatch {
         /// The changes from the revision `first` up to `data` are about to be sent. There may be none.
         void beforeSending(long first, ModelData data) throws Compacted;
     }
+
+    BooleanSupplier isSlow = () -> false;
 
     /// `member` is empty once the connection is broken.
     ModelWatch(ClusterId cluster, Supplier<Optional<ModelData>> member, Listener listener) throws IOException {
@@ -70,7 +73,7 @@ final class ModelWatch implements ChangeWatch {
 
     @Override
     public OptionalLong pollRevision() throws IOException {
-        return OptionalLong.of(read().revision);
+        return isSlow.getAsBoolean() ? OptionalLong.empty() : OptionalLong.of(read().revision);
     }
 
     @Override
