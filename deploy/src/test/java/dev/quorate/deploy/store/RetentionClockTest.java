@@ -78,9 +78,11 @@ final class RetentionClockTest {
         clock.save();
         wall.set(MONTH);
         restartAfter(Duration.ZERO);
-        runForHours(25);
 
-        assertThat(clock.retentionTime()).isEqualTo(written.plus(Duration.ofHours(25)));
+        for (var hour = 1; hour <= 25; hour++) {
+            runForHours(1);
+            assertThat(clock.retentionTime()).isEqualTo(written.plus(Duration.ofHours(hour)));
+        }
     }
 
     @Test
