@@ -19,8 +19,7 @@ import org.jdbi.v3.core.Jdbi;
 /// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
 /// the id tells them apart, because the hashes cover it.
 record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) implements IncidentRecord {
-    /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
-    /// one that ends with `closed` for a run that is over. So it can still use the store.
+    /// Stands before the cluster's name, so that no incident is found among a cluster's runs.
     private static final String CLUSTER_PREFIX = "incident/";
 
     private static final StrictJson<IncidentEvent> JSON = new StrictJson<>(IncidentEvent.class, "the event");

@@ -10,7 +10,7 @@ import java.util.List;
 /// - `boot`: what `elapsed` is counted from; empty if unknown
 /// - `elapsed`: when the plan was posted, by a monotonic clock
 public record Origin(List<String> accounts, String boot, Duration elapsed) {
-    /// Used for records from versions that stored only the name.
+    /// For a request whose record has only the asker's name.
     public static final Origin UNKNOWN = new Origin(List.of(), "", Duration.ZERO);
 
     public Origin {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /// What the bot remembers of the history that a cluster serves. Clients cannot write any of it away.
 ///
-/// - `term`: the Raft term; 0 if only the sighting is known, as in the store of an earlier release
+/// - `term`: the Raft term; 0 if only the sighting is known
 /// - `servedBy`: the members that were seen to serve this history
 /// - `unconfirmed`: an earlier sighting whose evidence was gone when it was checked, while a member has been down
 ///   since

@@ -151,7 +151,7 @@ public record MarkText(String text) {
                         words -> number(words, 0),
                         TreeMap::new,
                         Collectors.mapping(words -> toKey(words.get(1)), Collectors.toSet())));
-        // The last revision in a mark of 0.7.0 may lack keys, so it is dropped. A break needs it to place the copies.
+        // Without `whole-revisions`, the last revision may lack keys. Only a break keeps it, to place the copies.
         if (all("whole-revisions").findAny().isEmpty() && all("break").findAny().isEmpty()) {
             recent.remove(number(head, 0));
         }

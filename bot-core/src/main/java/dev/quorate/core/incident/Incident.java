@@ -108,7 +108,7 @@ public record Incident(List<IncidentEntry> entries) {
                 .map(TimedEvent::event);
     }
 
-    /// Whether its assessments cover it from its beginning, which those of an earlier release's incident do not.
+    /// Whether its assessments cover it from its beginning. Otherwise only its diagnoses tell what happened.
     public boolean isAssessed() {
         return entries.stream()
                 .map(IncidentEntry::event)

@@ -27,7 +27,7 @@ public sealed interface IncidentEvent {
     /// What the rooms were told. `cause` is empty if this message names none, and `text` is all of it.
     record Diagnosed(String headline, String cause, String nextStep, String text) implements IncidentEvent {}
 
-    /// The values behind a diagnosis, recorded whenever they change. Releases up to 0.4.0 did not record them.
+    /// The values behind a diagnosis, recorded whenever they change. An incident may have none.
     ///
     /// - `quorum`: has no voters if the members could not be counted
     /// - `since`: when the change was first seen, if that is known. The watch confirms a fault before it records it

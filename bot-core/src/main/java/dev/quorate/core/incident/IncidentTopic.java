@@ -38,7 +38,7 @@ public record IncidentTopic(String name) {
         return equals(BOT_LATE) || equals(PAGING);
     }
 
-    /// Whether it is one of the bot's own chores. 0.8.0 has opened incidents for them, named after their codes.
+    /// Whether it is one of the bot's own chores, which are no incidents. Such a topic is named after its code.
     public boolean isHousekeeping() {
         return equals(HOST_UNCHECKED) || Code.isHousekeeping(name);
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// 9. No Service gets the cluster IP or a node port of another one.
 ///
 /// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
-/// because an earlier release may have made the plan.
+/// because the file of a stored plan may hold keys that these rules forbid.
 final class KubernetesGuard {
 
     /// An owner that has stayed alive has replaced these, and would delete the surplus: maybe the live ones.

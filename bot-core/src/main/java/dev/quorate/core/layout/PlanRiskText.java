@@ -100,8 +100,8 @@ record PlanRiskText(Plan plan) {
         };
     }
 
-    /// Nothing is promised beside a warning that may say the opposite. Older plans do not tell which warnings are
-    /// about the data.
+    /// Nothing is promised beside a warning that may say the opposite. A warning without a kind may be about the
+    /// data.
     Optional<String> describeKeptData() {
         var remarks = plan.typedRemarks();
         if (describeLoss().isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {

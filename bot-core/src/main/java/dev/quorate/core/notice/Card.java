@@ -37,7 +37,7 @@ public record Card(
     /// `loss` says what the run has lost, or is empty.
     public record Now(Optional<Quorum> quorum, boolean stopping, String abort, String loss) {
 
-        /// Stands in for it in a card that an earlier version left in the outbox.
+        /// For a card without a run, and for a waiting one that lacks these facts.
         public static final Now UNKNOWN = new Now(Optional.empty(), false, "", "");
     }
 

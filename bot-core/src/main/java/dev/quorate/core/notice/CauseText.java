@@ -70,7 +70,7 @@ record CauseText(Incident incident, List<RunRecap> runs, TimeFormat times) {
                 : Optional.of("No cause was found for the fault on " + Amounts.list(hosts) + ".");
     }
 
-    /// An earlier release recorded only sentences, of which the last one knows the most.
+    /// An incident without assessments has only sentences, of which the last one knows the most.
     private String describeWithoutCause() {
         var notFound = incident.isOpen() ? "No cause has been found yet." : "No cause was found.";
         if (incident.eventsOf(IncidentEvent.Assessed.class).isEmpty()) {

@@ -14,7 +14,7 @@ record ComparisonText(RunProgress run) {
     private enum Outcome {
         PASSED,
         NOT_MADE,
-        /// An earlier release recorded a comparison without hashes like one that passed.
+        /// The step has no recorded checks, so a comparison without hashes looks like one that passed.
         NOT_RECORDED,
         NOT_PLANNED
     }

@@ -339,12 +339,12 @@ public sealed interface HostCheck extends Check {
                             : Verdict.not(dataDirectory + " on " + host + " does not contain " + name));
         }
 
-        /// The checksums of a copy were in `.sha256` up to 0.4.0, which may have made the plan or the copy.
+        /// The checksums of a copy are in `.cksum` or `.sha256`, and a plan may name either.
         private boolean isEntry(String entry) {
-            return withTodaysEnding(entry).equals(withTodaysEnding(name));
+            return withCksumEnding(entry).equals(withCksumEnding(name));
         }
 
-        private static String withTodaysEnding(String entry) {
+        private static String withCksumEnding(String entry) {
             return entry.replaceFirst("\\.sha256$", ".cksum");
         }
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Turns an action of a plan that may start etcd into the question for the gate. It reads only the steps, so
-/// it serves every runbook, and the stored plans of earlier releases too.
+/// it serves every runbook, and every stored plan.
 public record PlannedStarts(Plan plan) {
 
     /// The start that is about to be made at this step, going forward.

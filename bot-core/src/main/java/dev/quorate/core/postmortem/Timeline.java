@@ -102,7 +102,7 @@ final class Timeline {
         }
     }
 
-    /// For an incident of an earlier release, which has only the sentences of the watch.
+    /// For an incident without assessments, which has only the sentences of the watch.
     private void addUntold(Instant at, List<String> sentences) {
         var news = new ArrayList<String>();
         for (var sentence : sentences) {

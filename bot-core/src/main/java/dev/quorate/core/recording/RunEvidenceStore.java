@@ -12,7 +12,7 @@ import java.util.Optional;
 /// Keeps the evidence of a cluster's latest run. It names keys, so it is beside the audit record and not in it. A
 /// standby bot has the same database.
 public record RunEvidenceStore(Outbox outbox, ClusterName cluster, RunId run) {
-    /// Empty before the run has saved any, and for a run that an earlier release began.
+    /// Empty if the run has saved none.
     public Optional<RunEvidence> read() {
         return outbox.metadata(HistoryMarks.OWNER, key())
                 .map(MarkText::new)

@@ -79,7 +79,7 @@ public final class PodDrift {
     }
 
     /// A pod matters only until the plan's last action on it, and the plan may have deleted it itself. A ConfigMap
-    /// that was not read for the plan, as in a run of version 0.5.0, counts from the step that first sees it.
+    /// that was not read for the plan counts from the step that first sees it.
     static boolean isHarmless(Plan plan, int lastBegun, FactChange change) {
         if (change.kind() == FactKind.CONFIGMAP && change.hasAppeared()) {
             return true;

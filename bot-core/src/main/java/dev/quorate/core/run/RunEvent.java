@@ -26,7 +26,7 @@ public sealed interface RunEvent {
         }
     }
 
-    /// `planProof` is empty for a denial, and in records of versions that did not store it.
+    /// `planProof` is empty for a denial, and if it was not recorded.
     record Voted(Vote vote, Optional<PlanProof> planProof) implements RunEvent {}
 
     /// A vote that did not count. `person` is empty for an account that belongs to no known person.
@@ -72,7 +72,7 @@ public sealed interface RunEvent {
     record NotDone(Mark mark, String proof) implements RunEvent {}
 
     /// The step is verified. `seen` is the state that the next step starts from; `already` when nothing had to
-    /// be done. `checks` is empty in records of versions that did not store it.
+    /// be done. `checks` is empty if they were not recorded.
     record Verified(
             Mark mark,
             String proof,
@@ -119,7 +119,7 @@ public sealed interface RunEvent {
     /// Too many lines for the record. `slice` says where they are; `last` holds only the latest, shortened.
     record Spilled(Heard last, Slice slice) implements RunEvent {}
 
-    /// `account` sent the command. Here and below it is empty in records of versions that did not store it.
+    /// `account` sent the command. Here and below it is empty if it was not recorded.
     record StopAsked(String person, String account) implements RunEvent {}
 
     /// The run stopped between two steps, on request. `left` describes the state that this leaves.

@@ -193,7 +193,7 @@ public record RunProgress(
     }
 
     /// A member that may have served alone is never rolled back. The undo of the next step restarts it with its usual
-    /// settings instead. Plans of earlier releases have neither this check nor that undo.
+    /// settings instead. A plan without this check has no such undo.
     private boolean mayHaveServedAlone(int step) {
         return request.plan().step(step).after() instanceof RecoveryCheck.MayServe;
     }

@@ -161,7 +161,7 @@ final class RunProgressBuilder {
     }
 
     /// Before the first change, continuing takes as many people as the approval did, and someone other than the asker
-    /// must give the command. Records of older versions have no account here; any command let the run continue.
+    /// must give the command. A command without a recorded account has let the run continue by itself.
     private boolean recordSupportToContinue(String person, String account) {
         if (account.isEmpty() || hasChangedAnything()) {
             return true;

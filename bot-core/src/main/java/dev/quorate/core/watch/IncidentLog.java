@@ -59,24 +59,12 @@ final class IncidentLog {
         hasStore = sharedParts.settings().hasStore();
     }
 
-    /// Continues a message that 0.7.0 has posted. Call it before the record takes a newer diagnosis.
-    void adoptEarlierMessage(PostedNotice message) {
-        if (message.shown().isEmpty() || findHistory(message.topic()).isPresent()) {
-            return;
+    /// Call it when a fault ends. Its all-clear is due even if the store has none of the turns before it.
+    void assumeTold(PostedNotice message) {
+        if (!message.shown().isEmpty() && findHistory(message.topic()).isEmpty()) {
+            var now = environment.clock().now();
+            save(message.topic(), Optional.of(TurnHistory.of(message.id(), Standing.UNKNOWN_FAULT, now)));
         }
-        var now = environment.clock().now();
-        var open = incidents.findOpen(message.topic());
-        var diagnosis = open.flatMap(Incident::diagnosis);
-        if (diagnosis.isEmpty()) {
-            save(message.topic(), Optional.of(TurnHistory.of(message.id(), Standing.OVER, now)));
-            return;
-        }
-        var found = TurnText.readRecorded(open.get(), diagnosis.get());
-        var report = IncidentText.reportOpen(message, found.report(), open);
-        var history = TurnHistory.of(message.id(), Standing.of(found), now).withEventsTold(open.get());
-        var alarm = new Entry(Kind.ALARM, Stage.CHANGED, message.began(), report, listCalled(open.get()));
-        send(history, alarm, TurnText.headlineOf(report));
-        save(message.topic(), Optional.of(history));
     }
 
     /// Tells what has changed about a fault that lasts. Any round may call it.
@@ -104,8 +92,10 @@ final class IncidentLog {
             remarks.add(TurnText.describeCallDelay());
         }
         var kind = next.kind() == Kind.NEWS && isMuted() ? Kind.DETAIL : next.kind();
-        var people = isNew && calls ? incidents.people() : List.<String>of();
-        var stage = isNew ? Stage.BEGUN : Stage.CHANGED;
+        // A notice that the rooms already have calls nobody again, even if its thread begins anew.
+        var isFirst = isNew && message.shown().isEmpty();
+        var people = isFirst && calls ? incidents.people() : List.<String>of();
+        var stage = isFirst ? Stage.BEGUN : Stage.CHANGED;
         var entry = new Entry(kind, stage, at, TurnText.addBelowHeadline(report, remarks), people);
         tell(message.topic(), next.history(), entry, named);
     }

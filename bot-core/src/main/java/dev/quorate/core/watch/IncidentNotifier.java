@@ -120,7 +120,6 @@ final class IncidentNotifier {
         var older = findOpenNotice(topic);
         var marks = new HashSet<>(explanation.marks());
         older.ifPresent(old -> {
-            log.adoptEarlierMessage(old);
             marks.addAll(old.marks());
             marks.remove(PostedNotice.LOST_QUORUM);
             postToTerminals(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
@@ -136,7 +135,6 @@ final class IncidentNotifier {
     }
 
     void edit(PostedNotice message, ActiveFault seen, FaultExplanation explanation) {
-        log.adoptEarlierMessage(message);
         var fault = message.isWithoutCall() ? seen.withoutUrgency() : seen;
         var found = seen.callDelay()
                 .filter(_ -> message.isWithoutCall() && seen.callsPeople())
@@ -212,7 +210,7 @@ final class IncidentNotifier {
     /// `lasts` is false for the topics that are about to end too.
     void postEnd(PostedNotice message, FaultEscalator.Explainer explainer, Predicate<IncidentTopic> lasts) {
         var state = explainer.describeState(message.topic());
-        log.adoptEarlierMessage(message);
+        log.assumeTold(message);
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
         var report = reportEnded(message, explainer, lasts, incident.filter(_ -> hasStore));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 record Standing(Phase phase, Service service, int healthy, List<String> faults, List<String> extras) {
 
     static final Standing OVER = new Standing(Phase.OVER, Service.SERVING, 0, List.of(), List.of());
+    static final Standing UNKNOWN_FAULT = new Standing(Phase.DIAGNOSED, Service.SERVING, 0, List.of(), List.of());
 
     enum Phase {
         CAUSE_PENDING,

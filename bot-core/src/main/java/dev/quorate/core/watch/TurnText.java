@@ -11,7 +11,6 @@ import dev.quorate.core.notice.Recap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,28 +105,5 @@ final class TurnText {
             rows.add(Report.Row.text("For what is left to do, say `brief " + summary.shortId() + "`."));
         }
         return Report.of(rows).judging(true);
-    }
-
-    /// Rebuilds an alarm of 0.7.0 from its plain text, which is all that this release has kept of it.
-    static FaultExplanation readRecorded(Incident incident, IncidentEvent.Diagnosed diagnosed) {
-        var rows = new ArrayList<>(List.of(Report.Row.headline(diagnosed.headline())));
-        diagnosed.text().lines().skip(1).map(TurnText::parseRow).forEach(rows::add);
-        var commands =
-                rows.stream().filter(row -> row.style() == Report.Style.COMMAND).map(Report.Row::text);
-        var report = Report.of(rows).offering(commands.toList());
-        return new FaultExplanation(
-                report, Set.of(), FaultExplanation.Completeness.COMPLETE, List.of(), incident.assessment());
-    }
-
-    private static Report.Row parseRow(String line) {
-        if (line.startsWith("  | ")) {
-            return Report.Row.quote(line.substring("  | ".length()));
-        }
-        if (!line.startsWith("  ")) {
-            return Report.Row.text(line);
-        }
-        // Evidence begins with its time, and no command does.
-        var text = line.substring("  ".length());
-        return text.matches("\\d.*") ? Report.Row.columns(text) : Report.Row.command(text);
     }
 }

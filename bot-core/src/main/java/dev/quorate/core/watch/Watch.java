@@ -139,7 +139,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     }
 
     /// Continues the incidents of the last bot. Those of clusters and rooms that are no longer watched end here, so
-    /// that their alerts do. So do those that 0.8.0 has opened for housekeeping, without a word in the rooms.
+    /// that their alerts do. So do any about housekeeping, without a word in the rooms.
     public void resumeIncidents() {
         var recorder = sharedParts.recorder();
         recorder.load();

@@ -85,7 +85,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
                                 + " separated by colons. Copy it from the bot's log, or from a witness."));
     }
 
-    /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
+    /// Returns a caveat for a checkpoint that lacks the hash over the run.
     private static String oldCheckpointCaveat(Optional<AuditCheckpoint> checkpoint) {
         return checkpoint
                 .filter(kept -> kept.ofRun().isEmpty())

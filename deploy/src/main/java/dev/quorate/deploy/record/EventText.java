@@ -96,7 +96,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         };
     }
 
-    /// Records of older versions have no account there.
+    /// `account` is empty if it was not recorded.
     private static String describePerson(String person, String account) {
         return account.isEmpty() ? person : person + " (" + account + ")";
     }
@@ -149,7 +149,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     }
 
     private String describeVerifiedStep(RunEvent.Verified event) {
-        // An earlier release called each step verified.
+        // A step without recorded checks counts as verified.
         var outcome = event.checks().map(RunEvent.Checks::passed).orElse(true) ? "verified" : "not checked";
         return stepTitle(event.mark()) + ": " + (event.already() ? "already done" : outcome + durationSuffix())
                 + detailSuffix(event.proof()) + describeEvidence(event);

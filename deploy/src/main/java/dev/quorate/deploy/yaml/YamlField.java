@@ -187,7 +187,7 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
         }
         try {
             var variable = VARIABLE.matcher(text);
-            // An earlier release took such a name literally, and may have its store there.
+            // A folder that really has such a name may hold the store, so it is accepted.
             if (variable.find() && !Files.exists(resolveRelative(text.substring(0, variable.end())))) {
                 throw error("variables are not expanded, so " + variable.group(1)
                         + " would be taken as a name; write the full path");

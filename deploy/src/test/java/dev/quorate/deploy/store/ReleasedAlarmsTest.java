@@ -50,12 +50,12 @@ final class ReleasedAlarmsTest {
     Path folder;
 
     @Test
-    void a_signed_sqlite_file_opens_whole_and_its_incident_ends_on_its_old_alarm() throws Exception {
+    void a_signed_sqlite_file_opens_whole_and_its_incident_goes_on_in_new_messages() throws Exception {
         ReleasedStore.inSqlite(RELEASE, folder, journal -> isWholeAndGoesOn(journal, "slack-sqlite.json.gz"));
     }
 
     @Test
-    void a_postgresql_database_opens_whole_and_its_incident_ends_on_its_old_alarm() throws Exception {
+    void a_postgresql_database_opens_whole_and_its_incident_goes_on_in_new_messages() throws Exception {
         ReleasedStore.inPostgresql(RELEASE, folder, journal -> isWholeAndGoesOn(journal, "slack-postgresql.json.gz"));
     }
 
@@ -91,7 +91,7 @@ final class ReleasedAlarmsTest {
             var alarm = slack.messages(ALARM_CHANNEL).getFirst();
             assertThat(slack.reads(alarm)).contains("prod-eu is degraded", "<@U0ALICE>", "<@U0BOB>");
             assertThat(hasButtons(alarm)).isTrue();
-            var reported = alarm.get("text").getAsString().lines().toList();
+            var reported = alarm.toString();
 
             // A running card of 0.7.0 has the cluster's present state in its row about the risk.
             slack.allowsAnyEditOf(running);
@@ -104,17 +104,20 @@ final class ReleasedAlarmsTest {
 
             watchThreeRounds(engine, journal);
             assertThat(onlyIncident(store).isOpen()).isTrue();
-            assertThat(slack.messages(ALARM_CHANNEL)).as("no second alarm").hasSize(1);
-            assertThat(hasButtons(reread(slack, alarm))).isTrue();
+            assertThat(slack.messages(ALARM_CHANNEL)).as("one new alarm").hasSize(2);
+            var renewed = slack.messages(ALARM_CHANNEL).getLast();
+            assertThat(slack.reads(renewed))
+                    .contains("prod-eu is degraded", left.id().shortId())
+                    .doesNotContain("<@");
+            assertThat(hasButtons(renewed)).isTrue();
 
             replaceWipedMember(journal, slack);
             watchThreeRounds(engine, journal);
-            assertThat(reread(slack, alarm).get("text").getAsString())
-                    .contains("Resolved")
-                    .contains(reported);
-            assertThat(slack.transcript(ALARM_CHANNEL, alarm.get("ts").getAsString()))
+            assertThat(reread(slack, renewed).get("text").getAsString()).contains("Resolved");
+            assertThat(slack.transcript(ALARM_CHANNEL, renewed.get("ts").getAsString()))
                     .containsSubsequence("alice asked for plan", "Resolved", "postmortem-");
-            assertThat(hasButtons(reread(slack, alarm))).isFalse();
+            assertThat(hasButtons(reread(slack, renewed))).isFalse();
+            assertThat(reread(slack, alarm)).as("the old alarm").hasToString(reported);
             assertThat(slack.violations()).isEmpty();
         }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
@@ -54,6 +55,27 @@ final class ReleasedIncidentsTest {
     @Test
     void a_postgresql_database_opens_whole_and_its_incident_and_runs_go_on() throws Exception {
         ReleasedStore.inPostgresql(RELEASE, folder, this::isWholeAndGoesOn);
+    }
+
+    @Test
+    void a_fault_that_is_over_before_the_first_observation_gets_its_all_clear() throws Exception {
+        ReleasedStore.inSqlite(RELEASE, folder, journal -> {
+            ReleasedStore.copyRevisionFiles(RELEASE, folder, REVISION_FILES);
+            var open = new OpenStore(journal, folder, Optional.empty());
+            try (var engine = ReleasedStore.served(RELEASE, folder, open.store(), WATCH, clock)) {
+                ReleasedStore.isDone(journal, "prod-us");
+                startStoppedMember(engine, journal);
+                for (var round = 0; round < 3; round++) {
+                    watchWithoutDataLoss(engine);
+                }
+            }
+            assertThat(onlyIncident(open).isOpen()).isFalse();
+            assertThat(watchMessages(journal))
+                    .filteredOn(
+                            message -> message.turn().stream().anyMatch(turn -> turn.kind() == IncidentTurn.Kind.NEWS))
+                    .singleElement()
+                    .matches(message -> message.text().startsWith("Resolved"));
+        });
     }
 
     private void isWholeAndGoesOn(SqlAuditRecord journal) throws Exception {
@@ -104,7 +126,7 @@ final class ReleasedIncidentsTest {
         assertThat(ended.eventsOf(IncidentEvent.Called.class)).isEqualTo(left.eventsOf(IncidentEvent.Called.class));
         assertThat(ended.eventsOf(IncidentEvent.Reminded.class)).isEmpty();
         assertThat(watchMessages(journal))
-                .as("the old call, and edits of its message")
+                .as("the old call, and later turns that call nobody")
                 .allMatch(message -> message.id().equals(call.id()))
                 .filteredOn(message -> message.stage() == Notice.Incident.Stage.BEGUN)
                 .containsExactly(call);

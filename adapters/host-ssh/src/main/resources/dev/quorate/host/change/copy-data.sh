@@ -45,7 +45,7 @@ copy() { # FOLDER UNUSED-FOLDER
   [ -d "$from" ] || no "$from does not exist"
   [ -n "$(find "$from" -type f -print -quit)" ] || no "$from holds no files"
   await_turn "$directory"
-  # Up to 0.4.0, the checksums were those of sha256sum. Debian's BusyBox has no cksum.
+  # A copy that has checksums of sha256sum keeps them. Debian's BusyBox has no cksum.
   kind='cksum'
   command -v cksum > /dev/null || kind=sha256
   if [ -e "$to.sha256" ] || { [ -e "$to" ] && [ -e "$part.sha256" ]; }; then kind=sha256; fi

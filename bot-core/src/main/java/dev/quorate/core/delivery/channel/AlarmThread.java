@@ -59,12 +59,6 @@ record AlarmThread(List<PostedReport> reports, String lastTurn, boolean hasCalle
         reports = List.copyOf(reports);
     }
 
-    /// For an alarm of 0.7.0, which has stored only the id of its message.
-    static AlarmThread ofEarlierRelease(String message) {
-        var alarm = new PostedReport(message, Instant.EPOCH, Report.of(List.of()), List.of(), "");
-        return new AlarmThread(List.of(alarm), "", true);
-    }
-
     Optional<String> root() {
         return reports.stream().findFirst().map(PostedReport::message);
     }

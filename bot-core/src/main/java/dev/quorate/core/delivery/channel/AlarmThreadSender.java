@@ -90,23 +90,9 @@ final class AlarmThreadSender<M> {
             unposted.removeFirst();
             return chatCaller.now();
         }
-        if (first.kind() == Kind.ALARM && thread.root().isPresent()) {
-            return settle(List.of(first), adopt(first, thread));
-        }
-        return first.isMessage() && !first.turn().id().equals(thread.lastTurn())
-                ? post(chooseBatch(), thread)
-                : settle(List.of(first), thread);
-    }
-
-    /// The watch repeats an alarm of 0.7.0, so that its message can be edited without a loss.
-    private static AlarmThread adopt(PendingTurn first, AlarmThread thread) {
-        var root = thread.reports().getFirst();
-        if (root.isKnown()) {
-            return thread;
-        }
-        var reports = new ArrayList<>(thread.reports());
-        reports.set(0, toPosted(root.message(), first, first.notice()));
-        return thread.withReports(reports);
+        var isRepeated = first.turn().id().equals(thread.lastTurn())
+                || (first.kind() == Kind.ALARM && thread.root().isPresent());
+        return first.isMessage() && !isRepeated ? post(chooseBatch(), thread) : settle(List.of(first), thread);
     }
 
     private List<PendingTurn> chooseBatch() {

@@ -98,10 +98,7 @@ public final class ChannelMetadata {
     }
 
     AlarmThread findAlarmThread(String alarm) {
-        return get(alarmKey(alarm))
-                .map(AlarmThread::parse)
-                .or(() -> messageInChannel("incident/" + channel + "/" + alarm).map(AlarmThread::ofEarlierRelease))
-                .orElse(AlarmThread.EMPTY);
+        return get(alarmKey(alarm)).map(AlarmThread::parse).orElse(AlarmThread.EMPTY);
     }
 
     /// Notes the entries as delivered, together with the thread.

@@ -14,7 +14,6 @@ import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -194,21 +193,13 @@ final class IncidentSenderTest {
     }
 
     @Test
-    void an_alarm_of_an_earlier_release_is_edited_only_once_its_text_is_known() {
-        post.at(Duration.ZERO, ROOM, new Notice.Answered("the old alarm"));
-        post.run(Duration.ofSeconds(5));
-        var old = inChannel().getFirst();
-        post.outbox.markDelivered("chat", List.of(), Map.of("incident/C00000001/" + ALARM, "C00000001 " + old.ts));
-        var report = Report.of(List.of(Report.Row.headline("left in the outbox")));
-        post.at(Duration.ofSeconds(10), ROOM, new Notice.Incident(ALARM, "prod", Stage.CHANGED, report, List.of()));
-        post.run(Duration.ofSeconds(20));
-        assertThat(old.texts).hasSize(1);
-        assertThat(firstLinesInThread()).containsExactly("02:11:50 UTC left in the outbox");
-
-        tells(30, Kind.ALARM, Stage.CHANGED, "the old alarm");
+    void a_turn_whose_alarm_this_channel_never_got_begins_the_thread() {
+        tells(0, Kind.DETAIL, Stage.CHANGED, "another cause");
         tells(40, Kind.NEWS, Stage.OVER, "over");
         post.run(Duration.ofMinutes(2));
-        assertThat(old.text()).startsWith("02:12:20 UTC over").contains("the old alarm");
         assertThat(inChannel()).hasSize(2);
+        assertThat(inChannel().getFirst().text())
+                .startsWith("02:12:20 UTC over")
+                .contains("another cause");
     }
 }

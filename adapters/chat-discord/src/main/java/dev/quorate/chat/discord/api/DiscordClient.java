@@ -188,8 +188,8 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         return DiscordLocation.isId(guild) ? Optional.of(url) : Optional.empty();
     }
 
-    /// Nobody but its author can edit a message. A card that an earlier version posted as an embed does not count,
-    /// because Discord does not show embeds to everybody. The preview of a link is an embed of another type.
+    /// Nobody but its author can edit a message. One with an embed does not count, because Discord does not show
+    /// embeds to everybody. The preview of a link is an embed of another type.
     @Override
     public Result<Boolean> isIntact(String channel, String id) {
         var at = MessageRef.parse(id);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads our own messages back from Discord. Goes by the author, because anybody can imitate our small print.
+/// Reads our own messages back from Discord. Goes by the author, because anybody can imitate our hidden keys.
 final class DiscordHistory {
     private static final int PAGE_SIZE = 100;
     private static final int MAX_PAGES = 50;

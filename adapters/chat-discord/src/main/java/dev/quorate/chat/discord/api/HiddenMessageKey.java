@@ -10,10 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Hides a key at the end of a message's text, in Unicode's invisible tag characters, which mirror ASCII. Discord has
-/// no metadata and shows a nonce only to the poster. Further entries are written as offsets: `812 +1 +3 tail`. The
-/// line of small print that version 0.1.0 wrote is also read.
+/// no metadata and shows a nonce only to the poster. Further entries are written as offsets: `812 +1 +3 tail`.
 final class HiddenMessageKey {
-    private static final String KEY_LINE_PREFIX = "-# no. ";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern SIGNED_OFFSET = Pattern.compile("[+-][0-9]{1,18}");
     private static final int UNICODE_TAG_BASE = 0xe0000;
@@ -53,12 +51,7 @@ final class HiddenMessageKey {
 
     /// Returns the key in a message's text, or empty if it has none.
     static Optional<MessageKey> findKey(String content) {
-        var hidden = decodeInvisible(content);
-        var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : KEY_LINE_PREFIX + hidden;
-        if (!line.startsWith(KEY_LINE_PREFIX)) {
-            return Optional.empty();
-        }
-        var words = List.of(line.substring(KEY_LINE_PREFIX.length()).split(" ", -1));
+        var words = List.of(decodeInvisible(content).split(" ", -1));
         if (!NUMBER.matcher(words.getFirst()).matches()) {
             return Optional.empty();
         }

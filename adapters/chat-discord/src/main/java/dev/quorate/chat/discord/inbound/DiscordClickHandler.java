@@ -111,7 +111,7 @@ record DiscordClickHandler(
                 tag.digest(),
                 inputValue(form, DiscordModals.CLUSTER_INPUT),
                 inputValue(form, DiscordModals.REASON_INPUT));
-        // Earlier versions posted cards as embeds, whose buttons Discord may show without the plan.
+        // A click on a card with an embed proves nothing, because Discord may show its buttons without the embed.
         var card = form.getMessage();
         var origin = card != null && card.getEmbeds().isEmpty() ? IncomingMessage.FROM_CARD : "";
         sendCommand(form, validClick.location(), words, "form/" + form.getId() + origin);

@@ -234,7 +234,7 @@ final class DiscordClientTest {
     }
 
     @Test
-    void a_card_of_an_earlier_version_counts_once_it_is_laid_out_again() {
+    void a_card_with_an_embed_counts_once_it_is_laid_out_again() {
         var body = DiscordPayloads.newObject().put("content", "prod-eu waiting for approval.");
         body.putArray("embeds").addObject().put("title", "Waiting").put("description", "the steps");
         var posted = (RestReply.Done) rest.call(RestCall.post("channels/{}/messages", body, ROOM));

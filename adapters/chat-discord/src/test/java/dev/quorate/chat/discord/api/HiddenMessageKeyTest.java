@@ -26,25 +26,13 @@ final class HiddenMessageKeyTest {
         }
         assertThat(HiddenMessageKey.appendKey("done", new MessageKey(812, List.of(813L), "tail")))
                 .matches("done\\p{Cf}+");
-        assertThat(HiddenMessageKey.findKey("done\n-# no. 812 +1 tail"))
-                .contains(new MessageKey(812, List.of(813L), "tail"));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "no. 812",
-                "-# no. ",
-                "-# no. x",
-                "-# no. -1",
-                "-# no. 812\nmore",
-                "\\-# no. 812",
-                "x -# no. 812",
-                "-# no. 9999999999999999999"
-            })
-    void what_is_not_ours_is_no_key(String content) {
-        assertThat(HiddenMessageKey.findKey(content)).isEmpty();
+    @ValueSource(strings = {"", "no. 812", "x", "-1", "9999999999999999999"})
+    void what_is_not_ours_is_no_key(String hidden) {
+        assertThat(HiddenMessageKey.findKey("812" + HiddenMessageKey.encodeInvisibly(hidden)))
+                .isEmpty();
     }
 
     @Test
