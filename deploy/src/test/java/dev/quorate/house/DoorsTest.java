@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.port.HostPort;
@@ -66,8 +65,6 @@ final class DoorsTest {
             "engine");
 
     private static final String CORE = "dev.quorate.core.";
-    /// Released runbooks use it, and it forwards to the detectors.
-    private static final String ALIAS = CORE + "cluster.Diagnosis";
 
     private static final String PERMIT = CORE + "approval.Permit";
 
@@ -89,8 +86,6 @@ final class DoorsTest {
             noClasses()
                     .that()
                     .resideInAPackage(CORE + PACKAGES.get(inner) + "..")
-                    .and()
-                    .doNotHaveFullyQualifiedName(ALIAS)
                     .should()
 
                     // Refusals carry cures, so `Cure` belongs to the innermost package. Its name is released.
@@ -172,7 +167,6 @@ final class DoorsTest {
         slices().matching("dev.quorate.(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(HasName.Predicates.name(ALIAS), DescribedPredicate.alwaysTrue())
                 .ignoreDependency(
                         JavaClass.Predicates.resideInAnyPackage(CORE + "cluster", CORE + "plan"),
                         JavaClass.Predicates.belongToAnyOf(Cure.class))

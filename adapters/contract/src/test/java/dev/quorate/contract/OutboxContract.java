@@ -203,7 +203,9 @@ public abstract class OutboxContract {
                 new Outgoing(
                         SLACK,
                         new Notice.Refused(
-                                new Refusal("No.", "Full.", "Free."), Notice.Audience.ROOM, report.findings())));
+                                new Refusal(RefusalCode.UNSPECIFIED, "No.", "Full.", "Free."),
+                                Notice.Audience.ROOM,
+                                report.findings())));
 
         outbox.put(START, sent);
 

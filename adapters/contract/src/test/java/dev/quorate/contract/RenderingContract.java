@@ -217,6 +217,7 @@ public abstract class RenderingContract<M> {
                 lines(Mark.back(3), line, List.of(line)),
                 new Notice.Broken("", line),
                 new Notice.Refused(new Refusal(
+                        RefusalCode.UNSPECIFIED,
                         line,
                         line,
                         Remedy.of(List.of(new Cure.ByHand(line, line, line), new Cure.ByHand(line, line))))));

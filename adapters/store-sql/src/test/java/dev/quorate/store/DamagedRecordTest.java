@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -33,7 +34,10 @@ final class DamagedRecordTest {
         try (var journal = SqliteAuditRecord.open(file)) {
             journal.append(RUN, 0, Instant.EPOCH, new EventSamples(7).proposed());
             journal.append(
-                    RUN, 1, Instant.EPOCH, new RunEvent.VoteRefused("", "console:eve", new Refusal("a", "b", "c")));
+                    RUN,
+                    1,
+                    Instant.EPOCH,
+                    new RunEvent.VoteRefused("", "console:eve", new Refusal(RefusalCode.UNSPECIFIED, "a", "b", "c")));
             journal.append(RUN, 2, Instant.EPOCH, new RunEvent.StopAsked("grace", ""));
         }
     }

@@ -72,7 +72,6 @@ public record BotCommand(Verb verb, String object, String clause) {
     public static final BotCommand DEFRAGMENT = of(Verb.DEFRAGMENT_CLUSTER, "");
     public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");
     public static final BotCommand RENEW_CERTIFICATES = of(Verb.RENEW_CERTIFICATES, "");
-    public static final BotCommand RESTORE_LATEST = of(Verb.RESTORE_CLUSTER, "latest");
     public static final BotCommand ACCEPT_DATA_LOSS = of(Verb.ACCEPT_DATA_LOSS, "");
     public static final BotCommand DIAGNOSE = of(Verb.DIAGNOSE, "");
     public static final BotCommand HEALTH = of(Verb.HEALTH, "");

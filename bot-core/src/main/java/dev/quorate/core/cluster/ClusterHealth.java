@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The overall result of an observation. Nothing is planned or run unless it is Clear.
-@SuppressWarnings("deprecation") // Each case is also a Picture, for runbooks that use that name.
-public sealed interface ClusterHealth permits Picture {
+public sealed interface ClusterHealth {
     /// A linearizable read shows one cluster id, one member list and one leader. `agreeing` holds the voters proven to
     /// have the same data, if they are a majority of all voters. It is empty if hashes were not compared.
     record Clear(
@@ -23,7 +22,7 @@ public sealed interface ClusterHealth permits Picture {
             List<Alarm> alarms,
             SortedMap<MemberId, Health> health,
             Set<MemberId> agreeing)
-            implements Picture {
+            implements ClusterHealth {
         public Clear(
                 ClusterId id,
                 List<Member> members,
@@ -156,10 +155,10 @@ public sealed interface ClusterHealth permits Picture {
 
     /// No current list of members: quorum is lost as far as we can see. `quorum` counts by the last list
     /// that any endpoint's members imply; `findings` say who answers what.
-    record NoQuorum(List<String> findings) implements Picture {}
+    record NoQuorum(List<String> findings) implements ClusterHealth {}
 
     /// The endpoints contradict each other, or access was denied. `reasons` are whole sentences.
-    record Blind(List<String> reasons) implements Picture {}
+    record Blind(List<String> reasons) implements ClusterHealth {}
 
     /// The health of a member. There is no unknown state: a member that is not proven healthy is down.
     sealed interface Health {}

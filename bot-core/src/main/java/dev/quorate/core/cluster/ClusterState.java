@@ -505,13 +505,6 @@ public record ClusterState(
         return Fingerprint.of(this);
     }
 
-    /// @deprecated Use [#health()].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Picture picture() {
-        return Picture.of(this);
-    }
-
     /// Returns the endpoint of a healthy voter, and the leader's if that is among them.
     public Optional<Url> findHealthyVoter(ClusterHealth.Clear health) {
         return health.healthyVoters().stream()

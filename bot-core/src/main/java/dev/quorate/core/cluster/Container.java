@@ -89,13 +89,6 @@ public record Container(
         return unit.equals(KUBELET);
     }
 
-    /// @deprecated Use [HostView.UnitFacts#supervisor()].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean isPod() {
-        return engine.equals("kubelet");
-    }
-
     /// Returns the program that finds and runs the image. For kubelet, that is containerd's.
     public String tool() {
         return engine.equals("kubelet") ? "ctr" : engine;

@@ -164,12 +164,6 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return standing instanceof Further || standing instanceof Apart;
     }
 
-    /// @deprecated Use the gate, which also answers without a quorum.
-    @Deprecated
-    public boolean mayStart(Address host) {
-        return new StartSafety(seen, StartRequest.toRejoin(host, seen)).verdict() instanceof StartVerdict.Safe;
-    }
-
     /// Describes both sides: `the running cluster has revision 1, while 10.0.1.1 has revision 298`.
     public String words(Address host) {
         var found = seen.data(host);

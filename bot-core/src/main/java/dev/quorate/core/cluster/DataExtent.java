@@ -36,16 +36,6 @@ public record DataExtent(long revision, long atMost, long term, long index) {
         return revision == 0 ? Long.MAX_VALUE : revision + entries;
     }
 
-    /// @deprecated Use [Copy#isAheadOf], which also knows the cluster's ids.
-    @Deprecated
-    public boolean isFurtherThan(DataExtent other) {
-        return asCopy().isAheadOf(other.asCopy());
-    }
-
-    private Copy asCopy() {
-        return new Copy(Copy.Source.LOG, Optional.empty(), this, Optional.empty(), Lineage.UNKNOWN);
-    }
-
     /// For people: `revision 298`, or the index where no revision is known.
     public String words() {
         if (revision == 0) {

@@ -47,15 +47,6 @@ public record Fingerprint(SortedMap<String, String> facts) {
         public String subject() {
             return key.substring(key.indexOf('/') + 1);
         }
-
-        /// @deprecated It shows the internal key. Use [#kind()] and [#subject()] to write a sentence.
-        @Deprecated
-        public String words() {
-            if (was.isEmpty()) {
-                return key + " appeared: " + is;
-            }
-            return key + (is.isEmpty() ? " is gone, it was " + was : " was " + was + ", is " + is);
-        }
     }
 
     public static Fingerprint of(ClusterState state) {

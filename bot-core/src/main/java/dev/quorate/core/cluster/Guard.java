@@ -2,7 +2,6 @@ package dev.quorate.core.cluster;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Decides whether a change may happen now. Our arithmetic is stricter than etcd's, which lets a healthy voter leave
 /// while another one is down. Called when a plan is made and again right before each step, each time with the current
@@ -13,35 +12,22 @@ public final class Guard {
     /// Why a change is refused.
     public enum Reason {
         /// There is no quorum now, or no leader.
-        NO_QUORUM("G1"),
+        NO_QUORUM,
         /// The change would lose the quorum, or the last voter.
-        LOSES_QUORUM("G2"),
+        LOSES_QUORUM,
         /// One of at most two voters would stop: nothing can be written meanwhile.
-        OUTAGE("G3"),
+        OUTAGE,
         /// A healthy voter would be removed while another one is down, or a dead learner would be promoted.
-        SPENDS_VOTE("G4"),
+        SPENDS_VOTE,
         /// An earlier change of members is half done.
-        UNFINISHED("G5"),
+        UNFINISHED,
         /// The leader would be stopped or removed, or leadership would move to a member that cannot take it.
-        LEADER("G7"),
-        ALARM("G9"),
+        LEADER,
+        ALARM,
         /// The members run different minor versions.
-        UPGRADE("G12"),
+        UPGRADE,
         /// The guards allow it, and etcd itself would refuse.
-        ETCD_REFUSES("server");
-
-        private final String code;
-
-        Reason(String code) {
-            this.code = code;
-        }
-
-        private static Reason of(String code) {
-            return Stream.of(values())
-                    .filter(reason -> reason.code.equals(code))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("no guard has the code " + code));
-        }
+        ETCD_REFUSES
     }
 
     /// A change refused. `why` is whole sentences.
@@ -52,28 +38,6 @@ public final class Guard {
 
         public Objection(Reason reason, String why) {
             this(reason, why, Remedy.unlessDiagnosed("Ask `diagnose`, and fix what it finds. Then ask again."));
-        }
-
-        /// For runbooks that name a reason by its code. New ones name the reason.
-        @Deprecated
-        public Objection(String guard, String why, String instead) {
-            this(Reason.of(guard), why, instead);
-        }
-
-        /// For runbooks that name a reason by its code. New ones name the reason.
-        @Deprecated
-        public Objection(String guard, String why) {
-            this(Reason.of(guard), why);
-        }
-
-        public String instead() {
-            return remedy.inOneLine();
-        }
-
-        /// The code of the reason, for runbooks that compare it. New ones use the reason. Never show it to people.
-        @Deprecated
-        public String guard() {
-            return reason.code;
         }
     }
 

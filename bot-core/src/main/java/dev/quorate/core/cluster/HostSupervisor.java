@@ -29,14 +29,6 @@ public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, S
         return reloadCommands().isEmpty();
     }
 
-    /// The sentence that asks for [#reloadCommands()], with a space before it. Empty if there are none.
-    ///
-    /// @deprecated Whether a reload is needed depends on the file that was edited.
-    @Deprecated
-    default String describeReload() {
-        return restartsOnEdit() ? "" : " Then run `" + String.join("; ", reloadCommands()) + "`.";
-    }
-
     @Override
     default String name() {
         return unit().name();
@@ -60,11 +52,6 @@ public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, S
     @Override
     default boolean hasStarted(String started) {
         return name().equals(started) && (running() || unit().crashLoops());
-    }
-
-    @Override
-    default boolean forcesNewCluster() {
-        return unit().forcesNewCluster();
     }
 
     @Override

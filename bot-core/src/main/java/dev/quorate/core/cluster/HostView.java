@@ -456,13 +456,6 @@ public sealed interface HostView {
             return Container.isKubelet(name) ? new StaticPod(this) : new SystemdUnit(this);
         }
 
-        /// @deprecated Use [#supervisor()].
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public boolean isPod() {
-            return Container.isKubelet(name);
-        }
-
         public List<Container.Rival> rivals() {
             return container.map(Container::rivals).orElse(List.of());
         }
@@ -472,12 +465,6 @@ public sealed interface HostView {
         public boolean isStartLocked() {
             return dropIns.stream().anyMatch(file -> StartLock.isLockFile(file.path()))
                     && (supervisor() instanceof SystemdUnit || supervisor().isParked());
-        }
-
-        /// @deprecated Use [StopAdvice], which keeps etcd stopped and names the units that depend on it.
-        @Deprecated
-        public String stopCommand() {
-            return String.join("; ", UnitCommands.stop(name));
         }
 
         /// Returns the program that the unit starts, or the file that its shell runs: `sh /opt/run-etcd`.
@@ -673,9 +660,5 @@ public sealed interface HostView {
     /// Whose write-ahead log the data directory holds.
     default Optional<WalIdentity> wal() {
         return data().flatMap(DataDirectory::wal);
-    }
-
-    default Map<String, String> environment() {
-        return unit().<Map<String, String>>map(UnitFacts::environment).orElse(Map.of());
     }
 }

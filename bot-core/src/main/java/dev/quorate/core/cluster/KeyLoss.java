@@ -275,11 +275,4 @@ public record KeyLoss(
                 .flatMap(times -> times)
                 .anyMatch(seen.at().minus(age)::isAfter);
     }
-
-    /// Returns the command that reads all keys as they were before the deletion.
-    public String reading() {
-        return "etcdctl --endpoints="
-                + seen.servingEndpoints().getFirst().endpoint()
-                + " get \"\" --from-key --rev=" + before().revision();
-    }
 }

@@ -26,10 +26,4 @@ public record LogEnd(long term, long index, long commit, long seenTerm, boolean 
     public int compareTo(LogEnd other) {
         return ORDER.compare(this, other);
     }
-
-    /// @deprecated Use [Copy#overrules], which also knows the revisions.
-    @Deprecated
-    public boolean isOverruledBy(LogEnd other) {
-        return other.term > term && other.index < commit;
-    }
 }

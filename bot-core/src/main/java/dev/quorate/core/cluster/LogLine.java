@@ -61,9 +61,4 @@ public record LogLine(Instant at, Source source, String text, ParsedLine parsed)
     public boolean mentions(MemberId member) {
         return text.contains(member.hex());
     }
-
-    /// Whether the line has these words, as logged or in its message. It stays for code that others wrote.
-    public boolean says(Pattern words) {
-        return words.matcher(text).find() || words.matcher(message()).find();
-    }
 }

@@ -23,12 +23,6 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     private static final long MIN_GAIN_BYTES = 16L << 20;
     private static final long LARGE_GAIN_BYTES = 1L << 30;
 
-    /// kubeadm's liveness probe kills etcd after 8 failures of 15 s.
-    ///
-    /// @deprecated Use [#findExceededLimit].
-    @Deprecated
-    public static final Duration PROBE = Duration.ofMinutes(2);
-
     /// Returns those of the healthy voters.
     public static List<MemberDatabase> ofVoters(ClusterState seen, ClusterHealth.Clear health) {
         return health.healthyVoters().stream()
@@ -148,11 +142,6 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         return sample.of(Metric.DEFRAGS)
                 .filter(count -> count > 0)
                 .map(count -> 1000 * sample.of(Metric.DEFRAG_SECONDS).orElse(0L) / count);
-    }
-
-    /// Whether its etcd may be ended during a pause this long.
-    public boolean outlastsProbe(Duration pause) {
-        return findExceededLimit(pause).isPresent();
     }
 
     /// Where the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.

@@ -19,13 +19,6 @@ public record Quorum(int voters, int healthy) {
         return healthy - majority();
     }
 
-    /// @deprecated Use [#failureTolerance()].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public int slack() {
-        return failureTolerance();
-    }
-
     public boolean holds() {
         return failureTolerance() >= 0;
     }

@@ -2,7 +2,6 @@ package dev.quorate.core.cluster;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Says that members have begun or ceased to answer.
@@ -13,21 +12,11 @@ public final class ReachabilityText {
     ///
     /// - `changed`: the endpoints that answer now and did not before, or the other way round
     public static List<String> describeChanges(List<EndpointView> changed, ClusterState seen) {
-        return describeChanges(changed, seen::nameOf);
-    }
-
-    /// @deprecated It cannot tell members on one host apart. Pass the observation too.
-    @Deprecated
-    public static List<String> describeChanges(List<EndpointView> changed) {
-        return describeChanges(changed, view -> view.endpoint().address());
-    }
-
-    private static List<String> describeChanges(List<EndpointView> changed, Function<EndpointView, Address> names) {
         var hosts = changed.stream()
                 .collect(Collectors.groupingBy(
                         ReachabilityText::describeChange,
                         LinkedHashMap::new,
-                        Collectors.mapping(view -> names.apply(view).value(), Collectors.toList())));
+                        Collectors.mapping(view -> seen.nameOf(view).value(), Collectors.toList())));
         return hosts.entrySet().stream()
                 .map(change -> Amounts.list(change.getValue()) + change.getKey())
                 .toList();

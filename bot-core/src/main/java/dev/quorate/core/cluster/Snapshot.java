@@ -2,7 +2,6 @@ package dev.quorate.core.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,13 +47,6 @@ public record Snapshot(
 
     public Snapshot(Instant at, String path, long bytes, String sha256, long revision) {
         this(at, path, bytes, sha256, revision, List.of());
-    }
-
-    /// @deprecated Use [SnapshotCatalog#lastRestoreTested()], which does not go by dates alone.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Optional<Snapshot> lastRestored(List<Snapshot> snapshots) {
-        return snapshots.stream().filter(one -> one.is(Proof.Kind.RESTORED)).max(Comparator.comparing(Snapshot::at));
     }
 
     public Snapshot with(List<Alarm> stored) {

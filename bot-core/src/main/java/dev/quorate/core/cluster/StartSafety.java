@@ -27,23 +27,6 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         this(seen, StartRequest.toRejoin(host, cluster, voters));
     }
 
-    /// Why etcd must stay stopped. `lasts` is false if another observation may help.
-    ///
-    /// @deprecated Use [StartVerdict].
-    @Deprecated
-    public record Danger(String why, String instead, boolean lasts) {}
-
-    /// @deprecated Use [#verdict()], or the gate, which also asks about the settings and the version.
-    @Deprecated
-    public Optional<Danger> danger() {
-        return switch (verdict()) {
-            case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
-            case StartVerdict.Unsafe(_, var why, var remedy) ->
-                Optional.of(new Danger(why, remedy.inOneLine(), true));
-            case StartVerdict.Unknown(var why, var remedy) -> Optional.of(new Danger(why, remedy.inOneLine(), false));
-        };
-    }
-
     /// Why the data on a host must never vote again, whatever the other members do.
     public enum Defect {
         /// It is that of a member that was removed.
@@ -246,20 +229,6 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     public Address host() {
         return start.host();
-    }
-
-    /// @deprecated Use [StartRequest#cluster()], which is empty if the cluster is not known.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public ClusterId cluster() {
-        return start.cluster().orElseThrow();
-    }
-
-    /// @deprecated Use [StartRequest#voters()].
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public int voters() {
-        return start.voters();
     }
 
     private Optional<StartVerdict> refuseForLostData(String why) {

@@ -35,10 +35,6 @@ public sealed interface StartVerdict {
         public Unknown(String why, String instead) {
             this(why, Remedy.byHand(instead));
         }
-
-        public String instead() {
-            return remedy.inOneLine();
-        }
     }
 
     enum Reason {

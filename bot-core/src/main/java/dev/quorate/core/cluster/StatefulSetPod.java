@@ -33,7 +33,7 @@ public record StatefulSetPod(PodFacts pod) implements Supervisor {
                 : pod.repair().joinContainers().anyMatch(one -> one.name().startsWith(container) && !one.hasEnded());
     }
 
-    @Override
+    /// Whether the next start would drop all other members from the list.
     public boolean forcesNewCluster() {
         return pod.template()
                 .setting("ETCD_FORCE_NEW_CLUSTER")

@@ -18,9 +18,6 @@ public sealed interface Supervisor permits HostSupervisor, StatefulSetPod {
     /// Whether the start of this unit or container has been made, however etcd has fared since.
     boolean hasStarted(String unit);
 
-    /// Whether the next start would drop all other members from the list.
-    boolean forcesNewCluster();
-
     /// Returns the state as the rest of a sentence that begins with its name: `is inactive (dead)`.
     String describeState();
 }

@@ -1,10 +1,8 @@
 package dev.quorate.core.cluster;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The single table of version-specific etcd behavior that matters to a repair or an upgrade.
 /// docs/reference/versions.md shows the same rows. `upgrade.KnownReleases` says up to which day they are known.
@@ -222,15 +220,6 @@ public enum VersionEffect {
                 .filter(row -> row.moment == Moment.ANY_TIME || (row.moment == Moment.ARRIVING && !from.sameMinor(to)))
                 .filter(row -> row.in(to))
                 .toList();
-    }
-
-    /// Returns a line for each effect that one of these versions has at this moment, each with its line break.
-    public static String warnings(Collection<Version> versions, Moment moment) {
-        return Arrays.stream(values())
-                .filter(row -> row.moment == moment)
-                .flatMap(row -> versions.stream().filter(row::in).min(Version::compareTo).map(row::words).stream())
-                .map(words -> "WARNING: " + words + ".\n")
-                .collect(Collectors.joining());
     }
 
     /// Returns the next unaffected release of the same minor version; empty if all are affected.

@@ -4,7 +4,7 @@
 /// - what the bot remembers: `Lineage`, `Past`, `SnapshotCatalog`, `ChangeLogState`, and its own `OpenRun`
 /// - the rules for the quorum and the data: `Guard`, `Arithmetic`, `Copies`, `StartSafety`, `Fingerprint`
 /// - the commands and the advice that refusals carry: `BotCommand`, `Remedy`, `StopAdvice`, `PodWork`
-/// - formats for messages: `Amounts`, `Utc`, `Picture`
+/// - formats for messages: `Amounts`, `Utc`
 @NullMarked
 package dev.quorate.core.cluster;
 

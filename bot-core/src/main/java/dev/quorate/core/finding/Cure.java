@@ -83,23 +83,9 @@ public sealed interface Cure {
             this(words, request, Turn.NEXT);
         }
 
-        /// @deprecated Pass a [BotCommand].
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public Command(String words, String command) {
-            this(words, BotCommand.parse(command));
-        }
-
         /// The command as a person types it.
         public String command() {
             return request.typed();
-        }
-
-        /// @deprecated Make a new cure with a [BotCommand].
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public Command replacedBy(String why, String other) {
-            return new Command(why, BotCommand.parse(other));
         }
 
         /// Returns the same command, for when work by hand has been done first.

@@ -1,7 +1,6 @@
 package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Utc;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,11 +89,6 @@ public final class FindingText {
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Fix " + first + " first. After that, fix " + Amounts.list(others) + " in the same way.");
-    }
-
-    /// The cures as one text, with each command in backticks on a line of its own.
-    public static String advice(Finding finding) {
-        return Remedy.of(finding.cures()).text();
     }
 
     public static String inOneText(List<Report.Row> rows) {

@@ -21,19 +21,8 @@ public interface Question {
     /// The details that the answer needs in addition to those in every observation.
     Set<Detail> details();
 
-    /// Implement this one. `planner` is for an answer that advises. The default serves a question that implements
-    /// only the form without a planner.
-    default Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        return DefaultMethodGuard.callUnlessRecursive(this, "answer", () -> answer(member, seen))
-                .orElseThrow(() -> new UnsupportedOperationException(getClass().getName() + " must implement answer"));
-    }
-
-    /// @deprecated Pass a planner. Without one, the commands in the answer are not checked.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    default Report answer(Optional<Target> member, ClusterState seen) {
-        return answer(member, seen, Planner.NONE);
-    }
+    /// `planner` is for an answer that advises.
+    Report answer(Optional<Target> member, ClusterState seen, Planner planner);
 
     /// Whether the answer is only for the person who asks, who must be listed in the configuration.
     default boolean isConfidential() {
@@ -48,14 +37,6 @@ public interface Question {
     /// Returns what the second sample adds. It must be present if the answer said that more follows.
     default Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
-        return followUp(member, first, second);
-    }
-
-    /// @deprecated Implement and call the form with a planner.
-    @Deprecated
-    default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
-        return DefaultMethodGuard.callUnlessRecursive(
-                        this, "followUp", () -> followUp(member, first, second, Planner.NONE))
-                .flatMap(report -> report);
+        return Optional.empty();
     }
 }

@@ -11,13 +11,6 @@ public final class LatestRestoreGuard {
 
     private LatestRestoreGuard() {}
 
-    /// @deprecated Pass the survey's choice.
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Optional<Refusal> findRefusal(ClusterState seen, Optional<Snapshot> prepared) {
-        return findRefusal(seen, RestoreChoice.of(seen), prepared);
-    }
-
     /// Asks in case of doubt, and also if the file that was prepared for `latest` is not from the better side.
     public static Optional<Refusal> findRefusal(
             ClusterState seen, Optional<RestoreChoice> latest, Optional<Snapshot> prepared) {

@@ -335,9 +335,4 @@ public record Plan(
                         step -> step.action().as(Action.StartDependents.class).isPresent())
                 .count();
     }
-
-    public boolean hasDependentsOn(Address host) {
-        return actions(Action.StartDependents.class)
-                .anyMatch(start -> start.host().equals(host));
-    }
 }

@@ -10,16 +10,6 @@ public record Refusal(RefusalCode code, String what, String why, Remedy remedy) 
         this(code, what, why, Remedy.byHand(instead));
     }
 
-    /// For a runbook that names no code. Quorate's own code always names one.
-    public Refusal(String what, String why, Remedy remedy) {
-        this(RefusalCode.UNSPECIFIED, what, why, remedy);
-    }
-
-    /// For a runbook that names no code.
-    public Refusal(String what, String why, String instead) {
-        this(RefusalCode.UNSPECIFIED, what, why, instead);
-    }
-
     /// Advice for words that were no command. Nothing was asked for, so `what` is empty.
     public static Refusal hint(RefusalCode code, String why, String instead) {
         return new Refusal(code, "", why, instead);

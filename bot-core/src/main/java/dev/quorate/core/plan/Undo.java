@@ -1,9 +1,6 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import java.util.List;
 
 /// How to undo a step.
@@ -14,21 +11,6 @@ public sealed interface Undo {
     record By(String words, List<Action> actions, Check undone) implements Undo {
         public By {
             actions = List.copyOf(actions);
-        }
-
-        /// Returns the actions, with a mere unmasking in place of a start that could lose data beside a quorum.
-        ///
-        /// @deprecated Use [#actions()]. The runner asks the gate before each start.
-        @Deprecated
-        public List<Action> actionsIn(ClusterState seen) {
-            return seen.health() instanceof ClusterHealth.Clear health
-                    ? actions.stream()
-                            .map(action -> action.as(Action.UnmaskAndStart.class)
-                                    .filter(start -> !new Copies(seen, health).mayStart(start.host()))
-                                    .<Action>map(start -> new Action.UnmaskAndReload(start.host(), start.unit()))
-                                    .orElse(action))
-                            .toList()
-                    : actions;
         }
     }
 

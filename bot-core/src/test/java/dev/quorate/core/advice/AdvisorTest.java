@@ -42,7 +42,7 @@ class AdvisorTest {
             Plans.scene().state());
 
     private static Refusal refusal(Remedy remedy) {
-        return new Refusal("I did not plan.", "It is unsafe.", remedy);
+        return new Refusal(RefusalCode.UNSPECIFIED, "I did not plan.", "It is unsafe.", remedy);
     }
 
     private Advice on(Remedy cures) {

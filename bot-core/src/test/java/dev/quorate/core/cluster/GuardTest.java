@@ -142,18 +142,6 @@ class GuardTest {
         assertThat(objection).map(Guard.Objection::why).get().asString().contains(kind, "the whole cluster");
     }
 
-    /// Third-party runbooks compare objections by their codes, which are older than the reasons.
-    @Test
-    @SuppressWarnings("deprecation")
-    void every_reason_is_still_known_by_its_code() {
-        for (var reason : Guard.Reason.values()) {
-            var objection = new Guard.Objection(reason, "It is so.");
-            assertThat(new Guard.Objection(objection.guard(), "It is so.")).isEqualTo(objection);
-        }
-        assertThat(new Guard.Objection(Guard.Reason.OUTAGE, "It is so.").guard())
-                .isEqualTo("G3");
-    }
-
     /// If a majority is proven to agree, only the member that differs may leave.
     @Test
     void of_a_corrupt_cluster_the_odd_member_may_leave() {
@@ -166,7 +154,7 @@ class GuardTest {
         assertThat(verdict(new Change.RemoveMember(Scene.id(2)), now)).isEqualTo("ALARM");
         assertThat(verdict(new Change.AddLearner(NEW), now)).isEqualTo("ALARM");
         assertThat(Guard.objection(new Change.AddLearner(NEW), now, NEW))
-                .map(Guard.Objection::instead)
+                .map(refused -> refused.remedy().inOneLine())
                 .get()
                 .asString()
                 .contains("Ask `replace member 10.0.1.3`");
@@ -267,7 +255,10 @@ class GuardTest {
     }
 
     private static String instead(Change change, Scene scene) {
-        return Guard.objection(change, scene.clear(), NEW).orElseThrow().instead();
+        return Guard.objection(change, scene.clear(), NEW)
+                .orElseThrow()
+                .remedy()
+                .inOneLine();
     }
 
     @Test
@@ -302,6 +293,6 @@ class GuardTest {
                                 Scene.of(3).leads(1).clear(),
                                 NEW)))
                 .allSatisfy(objection ->
-                        assertThat(objection.orElseThrow().instead()).doesNotContain("diagnose"));
+                        assertThat(objection.orElseThrow().remedy().inOneLine()).doesNotContain("diagnose"));
     }
 }

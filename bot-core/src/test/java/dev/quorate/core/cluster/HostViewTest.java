@@ -174,8 +174,8 @@ class HostViewTest {
         var foreign = host(host -> host.owner = Optional.of(new HostView.Foreign("kubelet")));
         assertThat(foreign.unit()).isEmpty();
         assertThat(foreign.seen()).isPresent();
-        assertThat(foreign.environment()).isEmpty();
-        assertThat(host(host -> {}).environment()).containsEntry("ETCD_DATA_DIR", "/var/lib/etcd2");
+        assertThat(host(host -> {}).unit().orElseThrow().environment())
+                .containsEntry("ETCD_DATA_DIR", "/var/lib/etcd2");
         var away = host(host -> host.isUnreached(HostView.Obstacle.TIMEOUT, "late", "Wait."));
         assertThat(away.seen()).isEmpty();
         assertThat(away.unit()).isEmpty();

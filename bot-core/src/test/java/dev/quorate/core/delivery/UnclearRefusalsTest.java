@@ -120,7 +120,7 @@ final class UnclearRefusalsTest {
 
     @Test
     void a_refusal_says_to_mention_the_bot_only_where_a_bare_command_is_not_heard() {
-        var refusal = new Refusal("No.", "Not yet.", "Say `status`.");
+        var refusal = new Refusal(RefusalCode.UNSPECIFIED, "No.", "Not yet.", "Say `status`.");
         story.card(0, RunState.WAITING, "c0");
         post.run(Duration.ofSeconds(10));
         var belowCard =

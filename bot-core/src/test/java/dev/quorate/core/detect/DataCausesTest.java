@@ -14,12 +14,12 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.finding.FindingText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +173,7 @@ final class DataCausesTest {
                 .host(3, SceneHost::crashLoops)
                 .host(3, host -> host.holds(80, 89, Shared.UNKNOWN));
 
-        assertThat(FindingText.advice(Findings.detect(scene.state()).getFirst()))
+        assertThat(Remedy.of(Findings.detect(scene.state()).getFirst().cures()).text())
                 .containsSubsequence(
                         "The damaged data on 10.0.1.1 may be newer",
                         "keeps that data as a backup",

@@ -7,6 +7,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
@@ -23,7 +24,7 @@ final class NoticeLayoutTest {
     @Test
     void a_block_of_a_refusal_is_shown_whole_or_comes_as_a_file() {
         var work = Remedy.of(Collections.nCopies(30, new Cure.ByHand("Make room:", "down &&", COMMAND)));
-        var refused = new Notice.Refused(new Refusal("No.", "Why.", work));
+        var refused = new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, "No.", "Why.", work));
 
         for (var most = 500; most < 9_000; most += 37) {
             var layout = NoticeLayout.of(refused, new MessageSizeLimits(most, 400, 400));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
@@ -89,7 +90,8 @@ final class RunRecorderTest {
                 .propose(SampleRuns.request(), SampleRuns.PLACE, List.of(), Optional.empty())
                 .orElseThrow()
                 .run();
-        var word = new RunEvent.VoteRefused("dave", "unix:dave", new Refusal("a.", "b.", "c."));
+        var word =
+                new RunEvent.VoteRefused("dave", "unix:dave", new Refusal(RefusalCode.UNSPECIFIED, "a.", "b.", "c."));
         assertThat(runRecorder.appendIfOpen(run, word)).isPresent();
         runRecorder.append(run, new RunEvent.Closed(RunState.DONE, "The end."));
         assertThat(runRecorder.appendIfOpen(run, word)).isEmpty();

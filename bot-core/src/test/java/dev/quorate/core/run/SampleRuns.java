@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,7 +59,9 @@ public final class SampleRuns {
         var mark = parts.length < 2 ? Mark.forward(1) : mark(parts[1]);
         return switch (parts[0]) {
             case "voted" -> List.of(new RunEvent.Voted(vote(), Optional.empty()));
-            case "refused" -> List.of(new RunEvent.VoteRefused("dave", "unix:dave", new Refusal("a.", "b.", "c.")));
+            case "refused" ->
+                List.of(new RunEvent.VoteRefused(
+                        "dave", "unix:dave", new Refusal(RefusalCode.UNSPECIFIED, "a.", "b.", "c.")));
             case "lapsed" -> List.of(new RunEvent.VoteLapsed("bob", "unix:bob", "bob is not in etcd-oncall any more."));
             case "permitted" -> List.of(new RunEvent.Permitted(List.of("bob")));
             case "intended" -> List.of(new RunEvent.Intended(mark));

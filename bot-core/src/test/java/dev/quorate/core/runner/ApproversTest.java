@@ -43,7 +43,8 @@ final class ApproversTest {
     private static final Place CONSOLE = new Place("console:ops", "t2");
     private static final People.Account BOB = new People.Account("slack", "U1");
     private static final People.Account ALICE = new People.Account("unix", "alice");
-    private static final Refusal CLOSED = new Refusal("The vote does not count.", "The account is closed.", "Ask.");
+    private static final Refusal CLOSED =
+            new Refusal(RefusalCode.UNSPECIFIED, "The vote does not count.", "The account is closed.", "Ask.");
     private static final List<String> ROOMS = List.of("discord:9", "slack:C7", "slack:C8");
 
     private final Map<People.Account, Person> people =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Place;
@@ -73,7 +74,7 @@ final class ExportTest {
                 RecordedRun.RUN,
                 journal.entries(RecordedRun.RUN).size(),
                 RecordedRun.ASKED,
-                new RunEvent.VoteRefused("", "console:" + evil, new Refusal("a", "b", "c")));
+                new RunEvent.VoteRefused("", "console:" + evil, new Refusal(RefusalCode.UNSPECIFIED, "a", "b", "c")));
         assertThat(String.join("\n", html()))
                 .doesNotContain("<script>")
                 .contains("&lt;script&gt;alert(1)&lt;/script&gt; [x](http://e) &amp; &quot;&#39;");

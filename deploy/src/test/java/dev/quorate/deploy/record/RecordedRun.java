@@ -22,6 +22,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -138,6 +139,7 @@ final class RecordedRun {
                         "alice",
                         "unix:alice",
                         new Refusal(
+                                RefusalCode.UNSPECIFIED,
                                 "The vote does not count.",
                                 "alice asked for this plan, and nobody can approve their own plan.",
                                 "Get somebody else of etcd-oncall.")));

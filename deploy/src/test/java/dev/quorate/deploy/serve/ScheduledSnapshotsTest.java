@@ -21,6 +21,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -259,7 +260,8 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         Files.move(home.resolve("second"), home.resolve("away"));
 
         var ready = (SnapshotProvider.Ready) obtain("latest");
-        assertThat(ready.addTo(new Refusal("I did not plan.", "I have no login.", "Type this."))
+        assertThat(ready.addTo(new Refusal(
+                                RefusalCode.UNSPECIFIED, "I did not plan.", "I have no login.", "Type this."))
                         .why())
                 .contains("may have a better snapshot");
     }

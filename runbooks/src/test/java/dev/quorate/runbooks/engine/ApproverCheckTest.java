@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// The bot checks a voter's eligibility at the vote, and again right before it acts on the vote.
 final class ApproverCheckTest {
     private static final Refusal GONE =
-            new Refusal("The vote does not count.", "The account is closed.", "Ask another.");
+            new Refusal(RefusalCode.UNSPECIFIED, "The vote does not count.", "The account is closed.", "Ask another.");
 
     @Test
     void the_vote_of_an_account_in_doubt_is_refused_and_recorded_once() throws Exception {

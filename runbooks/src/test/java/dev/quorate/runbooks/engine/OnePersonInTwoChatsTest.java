@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Notice.Audience;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// When several chats show a run, a vote belongs to a person, who is looked up in the chat of their account.
 final class OnePersonInTwoChatsTest {
     private static final Refusal GONE =
-            new Refusal("The vote does not count.", "The account is closed.", "Ask another.");
+            new Refusal(RefusalCode.UNSPECIFIED, "The vote does not count.", "The account is closed.", "Ask another.");
 
     @Test
     void whoever_asks_in_one_chat_does_not_approve_in_another_and_each_room_is_told_once() {

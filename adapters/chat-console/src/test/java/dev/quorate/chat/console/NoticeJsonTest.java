@@ -49,7 +49,7 @@ final class NoticeJsonTest {
     void the_shell_lines_of_a_refusal_are_an_indented_block() {
         var work = Remedy.of(List.of(new Cure.ByHand("Restart it:", "down &&", "up")));
         var line = new NoticeJson(Samples.AT, new Place("console:ops", "1"))
-                .render(new Notice.Refused(new Refusal("No.", "Why.", work)), true)
+                .render(new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, "No.", "Why.", work)), true)
                 .getFirst();
 
         assertThat(line.path("instead").asText()).isEqualTo("Restart it:\n  down &&\n  up");

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +74,10 @@ final class ReadersOfARoomTest {
                 new Notice.Reported(DIAGNOSIS),
                 new Notice.Abridged(new Notice.Reported("run", DIAGNOSIS, Notice.Audience.ROOM), DIAGNOSIS.text()),
                 new Notice.Incident("id", "prod", Notice.Incident.Stage.BEGUN, DIAGNOSIS, List.of()),
-                new Notice.Refused(new Refusal("No.", "Down.", "Wait."), Notice.Audience.ROOM, DIAGNOSIS.findings()));
+                new Notice.Refused(
+                        new Refusal(RefusalCode.UNSPECIFIED, "No.", "Down.", "Wait."),
+                        Notice.Audience.ROOM,
+                        DIAGNOSIS.findings()));
     }
 
     /// Returns all that each connection has received.

@@ -13,6 +13,7 @@ import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -55,7 +56,7 @@ class MattermostRendererTest extends RenderingContract<MattermostMessage> {
                 List.of(new Cure.ByHand("Stop it:", "down &&", "ls $DATA"), new Cure.ByHand("Start it:", "up")));
 
         assertThat(rendering()
-                        .renderNotice(new Notice.Refused(new Refusal("No.", "Why.", work)))
+                        .renderNotice(new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, "No.", "Why.", work)))
                         .message()
                         .markdown())
                 .endsWith("Stop it:\n```\ndown &&\nls $DATA\n```\nStart it:\n```\nup\n```");

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
@@ -27,7 +28,10 @@ final class AdviceCodecsTest {
 
     @Test
     void a_plain_refusal_has_the_form_of_all_releases() {
-        assertStoredAs(Refusal.class, new Refusal("A.", "B.", "C."), "{'what':'A.','why':'B.','instead':'C.'}");
+        assertStoredAs(
+                Refusal.class,
+                new Refusal(RefusalCode.UNSPECIFIED, "A.", "B.", "C."),
+                "{'what':'A.','why':'B.','instead':'C.'}");
     }
 
     @Test
@@ -35,7 +39,10 @@ final class AdviceCodecsTest {
         assertStoredAs(
                 Refusal.class,
                 new Refusal(
-                        "A.", "B.", Remedy.ofCommand("C.", START).thenAskAgain().withCaution("D.")),
+                        RefusalCode.UNSPECIFIED,
+                        "A.",
+                        "B.",
+                        Remedy.ofCommand("C.", START).thenAskAgain().withCaution("D.")),
                 "{'what':'A.','why':'B.','instead':{'use':'before-asking-again','caution':'D.','cures':"
                         + "[{'kind':'command','words':'C.','command':'start member 10.0.1.2','turn':'next'}]}}");
     }

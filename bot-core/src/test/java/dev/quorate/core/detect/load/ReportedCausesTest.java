@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Symptoms;
@@ -27,7 +28,6 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.host.StartTimeoutCause;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.finding.FindingText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -233,7 +233,7 @@ final class ReportedCausesTest {
         peer-name-unresolved ~ getent hosts -- c.corp.test ~ {"level":"warn","msg":"failed to resolve URL Host","host":"c.corp.test:2380","error":"lookup c.corp.test: no such host"}
         """)
     void a_start_that_fails_over_its_host_gets_the_cure_for_that(String code, String cure, String line) {
-        assertThat(FindingText.advice(BrokenHost.failingWith(line).finding(code)))
+        assertThat(Remedy.of(BrokenHost.failingWith(line).finding(code).cures()).text())
                 .contains(cure);
     }
 

@@ -214,6 +214,7 @@ final class ThreadTest {
     static List<Notice> notices() {
         return List.of(
                 new Notice.Refused(new Refusal(
+                        RefusalCode.UNSPECIFIED,
                         "The vote does not count.",
                         "alice asked for this plan, and nobody can approve their own plan.",
                         "Get somebody else in etcd-oncall to say `approve 7f3a91c2`.")),

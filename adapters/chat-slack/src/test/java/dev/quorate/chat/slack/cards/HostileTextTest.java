@@ -13,6 +13,7 @@ import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
@@ -94,7 +95,7 @@ final class HostileTextTest extends RenderingContract<SlackMessage> {
         var work = Remedy.of(
                 List.of(new Cure.ByHand("Stop it:", "down &&", "ls $DATA"), new Cure.ByHand("Start it:", "up")));
         var message = rendering()
-                .renderNotice(new Notice.Refused(new Refusal("No.", "Why.", work)))
+                .renderNotice(new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, "No.", "Why.", work)))
                 .message();
 
         assertThat(message.blocks())

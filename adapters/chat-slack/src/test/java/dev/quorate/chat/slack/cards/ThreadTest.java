@@ -114,6 +114,7 @@ final class ThreadTest {
     private static List<Notice> notices() {
         return List.of(
                 new Notice.Refused(new Refusal(
+                        RefusalCode.UNSPECIFIED,
                         "The vote does not count.",
                         "alice asked for this plan, and nobody can approve their own plan.",
                         "Get somebody else in etcd-oncall to say `approve 7f3a91c2`.")),
