@@ -203,7 +203,7 @@ public abstract class RenderingContract<M> {
 
     private static List<Notice> notices(String line) {
         return List.of(
-                new Notice.Refused(new Refusal(line, line, line)),
+                new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, line, line, line)),
                 new Notice.VoteCast(RUN, "7f3a91c2", line, false, line, Notice.Audience.ROOM, RefusalCode.UNSPECIFIED),
                 new Notice.RunChanged(RUN, "7f3a91c2", RunState.STOPPED, "stopped: " + line, Optional.empty()),
                 new Notice.StepChanged(
