@@ -11,7 +11,7 @@
 
   <artifactId>bot-core</artifactId>
   <name>Quorate: bot-core</name>
-  <description>The rules and the engine that carries them out, in plain Java.</description>
+  <description>The rules and the engine that carries them out.</description>
 
   <properties>
     <!-- This module is built first and alone, so its tests can use two JVMs. -->
@@ -20,7 +20,14 @@
   </properties>
 
   <dependencies>
-    <!-- At run time the core may use only logging and null annotations. DoorsTest in deploy checks that. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

@@ -57,10 +57,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>bot-core</artifactId>
       <type>test-jar</type>

@@ -107,7 +107,7 @@ final class AgedRecord {
 
     private static String digestOf(String proposal) {
         var proposed = (RunEvent.Proposed) CODEC.read(new RunId("model"), 1, proposal);
-        return proposed.request().plan().digest().hex();
+        return proposed.request().digest().hex();
     }
 
     private void insert(RunId id, String owner, String digest, Instant at, List<Event> events) {

@@ -34,6 +34,7 @@ final class DoorsTest {
             "history",
             "fingerprint",
             "plan",
+            "json",
             "finding",
             "detect",
             "advice",
@@ -98,7 +99,7 @@ final class DoorsTest {
     }
 
     @Test
-    void the_core_knows_plain_java_logging_and_null_annotations_only() {
+    void the_core_knows_plain_java_json_logging_and_null_annotations_only() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
@@ -108,6 +109,7 @@ final class DoorsTest {
                         "javax.crypto..",
                         "javax.net.ssl..",
                         "javax.security.auth.x500..",
+                        "com.fasterxml.jackson..",
                         "org.slf4j..",
                         "org.jspecify..")
                 .check(CompiledClasses.core());

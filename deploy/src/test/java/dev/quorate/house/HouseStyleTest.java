@@ -156,7 +156,7 @@ final class HouseStyleTest {
                                         && access.getName().equals("facts")))
                         .map(access -> access.getOriginOwner().getSimpleName())
                         .distinct())
-                .containsExactlyInAnyOrder("FingerprintReader", "FactChange", "CanonicalPlanText", "DriftText");
+                .containsExactlyInAnyOrder("FingerprintReader", "FactChange", "DriftText");
     }
 
     /// The raw text differs by release and format.

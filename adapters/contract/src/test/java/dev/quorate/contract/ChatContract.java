@@ -164,6 +164,6 @@ public abstract class ChatContract {
                 List.of(),
                 List.of(step));
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
-        return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
+        return Request.of(plan, rule, POSTED, Origin.UNKNOWN);
     }
 }

@@ -3,18 +3,17 @@ package dev.quorate.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -81,8 +80,8 @@ public abstract class JournalContract {
             append(auditRecord, run, 0, written);
             var read = auditRecord.entries(run).getFirst().event();
             assertThat(read).isEqualTo(written);
-            assertThat(((RunEvent.Proposed) read).request().plan().digest())
-                    .isEqualTo(written.request().plan().digest());
+            assertThat(((RunEvent.Proposed) read).request().digest())
+                    .isEqualTo(written.request().digest());
         }
     }
 
@@ -263,8 +262,7 @@ public abstract class JournalContract {
                     Map.entry(ClusterName.class, () -> new ClusterName(word())),
                     Map.entry(Target.class, () -> new Target(word())),
                     Map.entry(RunId.class, () -> FIRST),
-                    // A store keeps neither this code, nor that of a halt, nor the effect of a cure.
-                    Map.entry(RefusalCode.class, () -> RefusalCode.UNSPECIFIED),
+                    Map.entry(Request.class, this::request),
                     Map.entry(Url.class, () -> new Url(oneOf("http", "https"), word(), 1 + random.nextInt(65535))),
                     Map.entry(Quorum.class, this::quorum),
                     Map.entry(
@@ -314,10 +312,7 @@ public abstract class JournalContract {
                 Arrays.stream(generic.getActualTypeArguments()).forEach(part -> addBelow(part, found));
             } else if (type instanceof Class<?> shape && shape.isSealed()) {
                 Arrays.stream(shape.getPermittedSubclasses()).forEach(part -> addBelow(part, found));
-            } else if (type instanceof Class<?> shape
-                    && shape.isRecord()
-                    && shape != PodWork.Effect.class
-                    && found.add(shape)) {
+            } else if (type instanceof Class<?> shape && shape.isRecord() && found.add(shape)) {
                 Arrays.stream(shape.getRecordComponents()).forEach(part -> addBelow(part.getGenericType(), found));
             }
         }
@@ -352,7 +347,7 @@ public abstract class JournalContract {
             }
         }
 
-        private Object value(Type type) {
+        public Object value(Type type) {
             if (type instanceof ParameterizedType generic) {
                 return collection((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
             }
@@ -387,11 +382,7 @@ public abstract class JournalContract {
 
         private Object collection(Class<?> shape, Type... parts) {
             if (shape == Optional.class) {
-                return !parts[0].equals(HaltCode.class)
-                                && !parts[0].equals(PodWork.Effect.class)
-                                && random.nextBoolean()
-                        ? Optional.of(value(parts[0]))
-                        : Optional.empty();
+                return random.nextBoolean() ? Optional.of(value(parts[0])) : Optional.empty();
             }
             var size = Collections.frequency(unfinished, unfinished.peek()) < MOST_NESTED ? random.nextInt(4) : 0;
             if (shape == List.class || shape == Set.class) {
@@ -404,6 +395,12 @@ public abstract class JournalContract {
                 return map;
             }
             throw new AssertionError("the samples need a rule for " + shape);
+        }
+
+        private Request request() {
+            var made = (Request) made(Request.class);
+            var digest = StoredJson.digestOfNew(made.plan());
+            return new Request(made.plan(), digest, made.rule(), made.posted(), made.expires(), made.origin());
         }
 
         private Quorum quorum() {

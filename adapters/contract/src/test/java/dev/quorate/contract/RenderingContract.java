@@ -14,6 +14,7 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
@@ -177,11 +178,12 @@ public abstract class RenderingContract<M> {
                 asked.steps());
         var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, false);
         var votes = List.<Vote>of(
-                new Vote.Yes("bob", "unix:bob", plan.digest(), POSTED, Optional.empty(), Optional.empty()),
-                new Vote.No("carol", "unix:carol", plan.digest(), POSTED, hostile.get()));
+                new Vote.Yes(
+                        "bob", "unix:bob", StoredJson.digestOfNew(plan), POSTED, Optional.empty(), Optional.empty()),
+                new Vote.No("carol", "unix:carol", StoredJson.digestOfNew(plan), POSTED, hostile.get()));
         return new Card(
                 RUN,
-                new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN),
+                Request.of(plan, rule, POSTED, Origin.UNKNOWN),
                 state,
                 Mark.forward(4),
                 3,

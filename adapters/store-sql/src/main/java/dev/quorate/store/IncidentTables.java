@@ -10,6 +10,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.store.json.EventCodec;
 import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.table.RunTables;
+import dev.quorate.store.upgrade.JsonUpgrades;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
     /// Stands before the cluster's name, so that no incident is found among a cluster's runs.
     private static final String CLUSTER_PREFIX = "incident/";
 
-    private static final StrictJson<IncidentEvent> JSON = new StrictJson<>(IncidentEvent.class, "the event");
+    private static final StrictJson<IncidentEvent> JSON =
+            new StrictJson<>(JsonUpgrades.MAPPER, IncidentEvent.class, "the event");
 
     @Override
     public void append(IncidentEntry entry) {

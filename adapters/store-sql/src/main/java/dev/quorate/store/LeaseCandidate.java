@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.store.file.SharedSigningKey;
 import dev.quorate.store.table.NulReplacer;
+import dev.quorate.store.table.OutboxTables;
 import dev.quorate.store.table.RowSigner;
 import dev.quorate.store.table.SigningTable;
 import java.sql.SQLException;
@@ -139,6 +140,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private PostgresqlAuditRecord openAsLeader(LeaderLease lease) throws SQLException {
         try {
             schema.migrate();
+            new OutboxTables(NulReplacer.install(Jdbi.create(pool)), signatures).upgradeAll();
             return new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
         } catch (SQLException | RuntimeException e) {
             lease.release();

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.MigrationVersion;
@@ -64,19 +66,21 @@ final class SchemaMigrator {
         }
     }
 
-    /// Checks the schema for reading, without migrating. A store that is not signed yet can be read as it is.
-    /// Returns whether it is current.
+    /// Checks the schema for reading, without migrating. The tables from before signing have all that a reader needs.
+    /// Returns whether they have signatures.
     boolean checkReadable() throws SQLException {
         requireOurTables();
         var steps = flyway.info();
         requireNotNewer(steps);
-        if (Arrays.stream(steps.pending())
-                .anyMatch(
-                        step -> step.getVersion() != null && !step.getVersion().equals(SIGNING_VERSION))) {
+        var pending = Arrays.stream(steps.pending())
+                .map(MigrationInfo::getVersion)
+                .filter(Objects::nonNull)
+                .toList();
+        if (pending.stream().anyMatch(version -> version.compareTo(SIGNING_VERSION) < 0)) {
             throw new StoreException("the store " + storeName
                     + " was written by an older Quorate; run `quorate serve` of this version once to upgrade it");
         }
-        return steps.pending().length == 0;
+        return !pending.contains(SIGNING_VERSION);
     }
 
     private void requireNotNewer(MigrationInfoService steps) {

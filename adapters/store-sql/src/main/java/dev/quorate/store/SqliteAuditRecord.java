@@ -6,6 +6,7 @@ import dev.quorate.store.file.PrivateFiles;
 import dev.quorate.store.file.SigningKeyFile;
 import dev.quorate.store.file.StoreDisk;
 import dev.quorate.store.file.WriterLock;
+import dev.quorate.store.table.OutboxTables;
 import dev.quorate.store.table.RowSigner;
 import dev.quorate.store.table.SigningTable;
 import java.io.IOException;
@@ -71,7 +72,9 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         var pool = SqliteFile.openPool(source, false);
         try {
             var signatures = RowSigner.withKey(key.secret());
-            new SigningTable(file.toString(), Jdbi.create(pool), signatures).signFileIfUnsigned(key);
+            var database = Jdbi.create(pool);
+            new SigningTable(file.toString(), database, signatures).signFileIfUnsigned(key);
+            new OutboxTables(database, signatures).upgradeAll();
             return new SqliteAuditRecord(file, pool, signatures, Optional.of(writerLock));
         } catch (RuntimeException e) {
             pool.close();

@@ -314,7 +314,7 @@ final class LeaderLeaseTest {
         begun();
         try (var reader = PostgresqlAuditRecord.openForReading(address, Postgres.PASSWORD, Postgres.KEY)) {
             assertThat(reader.entries(RUN)).hasSize(1);
-            var digest = new EventSamples(1).proposed().request().plan().digest();
+            var digest = new EventSamples(1).proposed().request().digest();
             assertThat(reader.findRunsByDigest(digest.brief())).containsExactly(RUN);
             assertThat(reader.findRunsByDigest("%")).isEmpty();
             assertThat(reader.verify(Optional.empty())).isInstanceOf(RecordVerification.Intact.class);

@@ -40,7 +40,7 @@ public sealed interface ApprovalDecision {
         if (denial.isPresent()) {
             return new Denied(denial.get());
         }
-        var digest = request.plan().digest();
+        var digest = request.digest();
         var yes = Vote.approvals(votes).stream()
                 .filter(vote -> ApprovalEligibility.isValidStoredVote(request, digest, vote))
                 .toList();
@@ -75,9 +75,10 @@ public sealed interface ApprovalDecision {
 
     /// Returns the full command for the next approver: `approve 7f3a91c2 on prod-eu because ...`.
     static String approveCommand(Request request, List<? extends Vote> votes) {
-        var plan = request.plan();
-        return "approve " + plan.digest().brief()
-                + (request.rule().typeClusterName() ? " on " + plan.ask().cluster() : "")
+        return "approve " + request.digest().brief()
+                + (request.rule().typeClusterName()
+                        ? " on " + request.plan().ask().cluster()
+                        : "")
                 + (lacksReason(request, votes) ? " because ..." : "");
     }
 }

@@ -68,7 +68,7 @@ public final class ApprovalEligibility {
             Request request, List<Vote> countedVotes, Vote newVote, ConsentFacts facts, Instant now) {
         var voter = facts.voterStatus(newVote.account());
         var flaw = findDisqualification(request, newVote.person(), newVote.account(), voter);
-        if (!newVote.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
+        if (!newVote.digest().equals(request.digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
             return VoteRefusals.wrongPlanOrPerson(request);
         }
         if (!request.isOpen(now)) {

@@ -9,13 +9,10 @@ import java.util.List;
 public final class Permit {
     private final Request request;
     private final List<Vote.Yes> votes;
-    /// Computed once: the runner compares it before each thing it does.
-    private final Digest digest;
 
     Permit(Request request, List<Vote.Yes> votes) {
         this.request = request;
         this.votes = List.copyOf(votes);
-        this.digest = request.plan().digest();
     }
 
     public Plan plan() {
@@ -23,7 +20,7 @@ public final class Permit {
     }
 
     public Digest digest() {
-        return digest;
+        return request.digest();
     }
 
     public List<Vote.Yes> votes() {

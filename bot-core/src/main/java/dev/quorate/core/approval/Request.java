@@ -1,6 +1,8 @@
 package dev.quorate.core.approval;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.json.StoredJson;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import java.time.Instant;
 import java.util.List;
@@ -8,9 +10,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// A plan submitted for approval, with the rule in force when it was posted, its expiry, and where it was requested.
-public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
+/// Votes name its `digest`, which stays the same when a later release upgrades the stored plan.
+public record Request(Plan plan, Digest digest, Rule rule, Instant posted, Instant expires, Origin origin) {
     public static Request of(Plan plan, Rule rule, Instant now, Origin origin) {
-        return new Request(plan, rule, now, now.plus(rule.expires()), origin);
+        return new Request(plan, StoredJson.digestOfNew(plan), rule, now, now.plus(rule.expires()), origin);
     }
 
     public String asker() {

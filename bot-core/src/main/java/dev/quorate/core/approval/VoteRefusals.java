@@ -19,7 +19,7 @@ final class VoteRefusals {
     }
 
     private static String shortDigest(Request request) {
-        return request.plan().digest().brief();
+        return request.digest().brief();
     }
 
     static Optional<Refusal> wrongPlanOrPerson(Request request) {

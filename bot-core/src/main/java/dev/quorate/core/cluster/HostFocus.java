@@ -27,11 +27,4 @@ public record HostFocus(Address address, String unit, String dataDirectory, Stri
                 .map(path -> "mv -nT " + path + from + " " + path + to)
                 .collect(Collectors.joining("; "));
     }
-
-    /// This text is part of a plan's digest, and stored plans have no `walDirectory`.
-    @Override
-    public String toString() {
-        return "HostFocus[address=" + address + ", unit=" + unit + ", dataDirectory=" + dataDirectory
-                + (walDirectory.isEmpty() ? "" : ", walDirectory=" + walDirectory) + "]";
-    }
 }

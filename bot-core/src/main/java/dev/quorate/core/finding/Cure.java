@@ -4,11 +4,9 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.PodWork;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Something to do about a finding or a refusal. A command that asks for a plan is always a [Command], and never part
 /// of the words, because the advisor does not read words.
@@ -111,17 +109,6 @@ public sealed interface Cure {
 
         public ByHand(String words, String... lines) {
             this(words, List.of(lines));
-        }
-
-        /// The effect only restates the words and lines, and is not stored. A cure must equal its stored form.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof ByHand cure && words.equals(cure.words) && lines.equals(cure.lines);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(words, lines);
         }
     }
 

@@ -124,7 +124,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     private static CompletionItem toCandidate(RunProgress run) {
-        var brief = run.plan().digest().brief();
+        var brief = run.digest().brief();
         return new CompletionItem(
                 brief, brief + ": " + run.plan().title() + ", " + run.state().label());
     }

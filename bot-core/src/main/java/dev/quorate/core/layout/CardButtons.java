@@ -97,7 +97,7 @@ public final class CardButtons {
     private static String clusterAndPlanPrefix(Card card) {
         var plan = card.plan();
         return "Cluster " + TextEscaper.truncate(plan.ask().cluster().value(), 80) + ", plan "
-                + plan.digest().brief() + ": ";
+                + card.digest().brief() + ": ";
     }
 
     private static String describeConsequence(Card card, ButtonId id) {
@@ -125,7 +125,7 @@ public final class CardButtons {
 
     /// Returns the choices as commands to type, for a chat without buttons.
     public static Line asTypedCommands(Card card) {
-        var plan = card.plan().digest().brief();
+        var plan = card.digest().brief();
         if (needsTerminal(card)) {
             return describeTerminalApproval(card).and(", or reply with ").andCode("deny " + plan + " because ...");
         }

@@ -16,7 +16,7 @@ public final class CardFooter {
     /// - `showsEveryStep`: whether the card shows every step
     public static String of(Card card, boolean showsEveryStep) {
         var plan = card.plan();
-        return "Plan " + plan.digest().brief() + ", made at " + Utc.clock(plan.observedAt()) + ". Run " + card.run()
+        return "Plan " + card.digest().brief() + ", made at " + Utc.clock(plan.observedAt()) + ". Run " + card.run()
                 + "." + describeNextCommand(card, showsEveryStep);
     }
 
@@ -32,7 +32,7 @@ public final class CardFooter {
     /// Stands for the button that such a card lacks.
     private static String describeContinuation(Card card, String word) {
         return card.request().rule().terminalApproval()
-                ? " " + IN_TERMINAL + ": " + word + " " + card.plan().digest().brief() + "."
+                ? " " + IN_TERMINAL + ": " + word + " " + card.digest().brief() + "."
                 : "";
     }
 

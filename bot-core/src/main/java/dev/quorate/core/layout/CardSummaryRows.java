@@ -316,7 +316,7 @@ record CardSummaryRows(Card card) {
         if (card.state() == RunState.WAITING && CardButtons.needsReason(card)) {
             return Optional.of(new CardRow("Next", Line.of("To approve it, you must give a reason.")));
         }
-        var again = "For a new plan, say `ask again " + plan().digest().brief() + "`.";
+        var again = "For a new plan, say `ask again " + card.digest().brief() + "`.";
         return card.state() == RunState.EXPIRED || card.state() == RunState.VOID
                 ? Optional.of(new CardRow("Next", Line.fromProse(again)))
                 : Optional.empty();

@@ -23,13 +23,13 @@ public final class FullPlanLayout {
     }
 
     public static String fileName(Card card) {
-        return "plan-" + card.plan().digest().brief() + ".txt";
+        return "plan-" + card.digest().brief() + ".txt";
     }
 
     /// Returns the plan as a file. The same plan gives the same bytes, so that its checksum can be compared.
     public static TextAttachment toAttachment(Card card) {
         var plan = card.plan();
-        var digest = plan.digest();
+        var digest = card.digest();
         var text = String.join("\n", lines(card).stream().map(Line::toPlainText).toList());
         return new TextAttachment(
                 fileName(card),
@@ -70,7 +70,7 @@ public final class FullPlanLayout {
                 parts.getLast().append('\n').append(piece);
             }
         }
-        var brief = card.plan().digest().brief();
+        var brief = card.digest().brief();
         return IntStream.rangeClosed(1, parts.size())
                 .mapToObj(part ->
                         "All of plan " + brief + ", part " + part + " of " + parts.size() + ":" + parts.get(part - 1))

@@ -12,14 +12,14 @@ public final class MentionText {
 
     public static Line approvalRequestLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
-                .and(" Plan " + card.plan().digest().brief() + " " + describeNeededVotes(card) + ", until ")
+                .and(" Plan " + card.digest().brief() + " " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
                 .and(votePrompt(card));
     }
 
     public static Line reminderLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
-                .and(" Reminder: plan " + card.plan().digest().brief() + " still " + describeNeededVotes(card)
+                .and(" Reminder: plan " + card.digest().brief() + " still " + describeNeededVotes(card)
                         + ". It expires at ")
                 .andTime(card.request().expires())
                 .and(votePrompt(card));
@@ -31,7 +31,7 @@ public final class MentionText {
 
     /// Follows a plan that was posted as plain messages.
     public static Line plainPlanLine(Card card) {
-        var plan = card.plan().digest().brief();
+        var plan = card.digest().brief();
         return Line.of("That was all of plan " + plan + ". It " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
                 .and(". Read it, then mention me and type ")

@@ -39,7 +39,7 @@ public final class NoticeLayout {
                         Report.of(text.lines().map(Report.Row::text).toList()).offering(commands), limits);
             case Notice.AlreadyAsked(var card) ->
                 layOutText("Asked before", notice.text(), limits)
-                        .withButtons(List.of("brief " + card.plan().digest().brief()));
+                        .withButtons(List.of("brief " + card.digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, limits).withTimes(times, limits.line());
             case Notice.Refused refused when refused.refusal().isHint() -> ReportLayout.of(refused, limits);
             case Notice.Refused refused when ShellWorkLayout.appliesTo(refused) -> ShellWorkLayout.of(refused, limits);
@@ -81,7 +81,7 @@ public final class NoticeLayout {
     /// Leads to the card instead of repeating its buttons. People decide where they can read the steps, and only the
     /// card loses its buttons when the plan is over.
     public static MessageLayout linkToCard(Notice.AlreadyAsked asked, String url, MessageSizeLimits limits) {
-        var plan = asked.card().request().plan().digest().brief();
+        var plan = asked.card().request().digest().brief();
         return of(asked, limits).withButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
@@ -43,6 +44,10 @@ public record Card(
 
     public Card {
         votes = List.copyOf(votes);
+    }
+
+    public Digest digest() {
+        return request.digest();
     }
 
     /// Returns the state as people read it.

@@ -34,8 +34,7 @@ public sealed interface Notice {
     record CardShown(Card card) implements Notice {
         @Override
         public String text() {
-            return "plan " + card.plan().digest().brief() + " is " + card.stateLabel() + ": "
-                    + PlanPlainText.of(card.plan());
+            return "plan " + card.digest().brief() + " is " + card.stateLabel() + ": " + PlanPlainText.of(card.plan());
         }
     }
 
@@ -91,8 +90,7 @@ public sealed interface Notice {
             RunId run, String plan, String person, boolean counted, String text, Audience audience, RefusalCode code)
             implements Notice {}
 
-    /// The run as a whole went from one state to another. `halt` says why it has just halted or become void, and is
-    /// not stored.
+    /// The run as a whole went from one state to another. `halt` says why it has just halted or become void.
     record RunChanged(RunId run, String plan, RunState state, String text, Optional<HaltCode> halt) implements Notice {
         public RunChanged withHalt(Optional<HaltCode> code) {
             return new RunChanged(run, plan, state, text, code);
@@ -241,7 +239,7 @@ public sealed interface Notice {
         @Override
         public String text() {
             var request = card.request();
-            return "plan " + request.plan().digest().brief() + " already waits for approval: "
+            return "plan " + request.digest().brief() + " already waits for approval: "
                     + request.plan().title() + ". It " + request.describeNeededVotes(card.votes())
                     + (TerminalApproval.isNext(request, card.votes())
                             ? ". " + TerminalApproval.HOW + " `"

@@ -23,8 +23,8 @@ public final class RecheckText {
                         ? " and expires at " + Utc.clock(run.request().expires()) + "."
                         : ".");
         return strange.isEmpty()
-                ? "Plan " + plan.digest() + " still matches the cluster. " + evidence
-                : "Plan " + plan.digest() + " no longer matches the cluster: "
+                ? "Plan " + run.digest() + " still matches the cluster. " + evidence
+                : "Plan " + run.digest() + " no longer matches the cluster: "
                         + DriftText.of(strange, run.baseline())
                         + ". " + evidence + " " + describeConsequence(run);
     }

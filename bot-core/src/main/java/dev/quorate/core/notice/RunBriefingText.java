@@ -20,7 +20,7 @@ public final class RunBriefingText {
     public static String of(RunProgress run, List<RunEntry> entries) {
         var plan = run.plan();
         var lines = new ArrayList<String>();
-        lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.stateLabel() + " - run " + run.run());
+        lines.add("plan " + run.digest() + " - " + plan.title() + " - " + run.stateLabel() + " - run " + run.run());
         lines.add("asked by " + run.request().asker()
                 + plan.ask().reason().map(why -> " because " + why).orElse("") + describeVotes(run));
         plan.denials().forEach(denial -> lines.add("denied before: " + denial));

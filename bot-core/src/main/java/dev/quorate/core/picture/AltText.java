@@ -15,7 +15,7 @@ final class AltText {
     static String of(RunTimeline timeline) {
         var words = new StringBuilder("Quorum of " + timeline.plan().ask().cluster() + " through run "
                 + timeline.progress().run() + ", plan "
-                + timeline.plan().digest().brief() + ", "
+                + timeline.progress().digest().brief() + ", "
                 + timeline.progress().stateLabel() + ".");
         for (var column : timeline.columns()) {
             var sentence = " " + describeColumn(timeline, column);

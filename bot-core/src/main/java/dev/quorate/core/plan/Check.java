@@ -21,8 +21,8 @@ public sealed interface Check
                 RestartCheck,
                 SpaceCheck,
                 VolumeCheck {
-    /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
-    /// because a digest covers `HashedCheckText` instead.
+    /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It is not stored, and may be
+    /// reworded at any time.
     String words();
 
     Verdict on(ClusterState seen);

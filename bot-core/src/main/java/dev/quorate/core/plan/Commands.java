@@ -73,8 +73,8 @@ public final class Commands {
     ///
     /// - `seen`: the observation that the plan was made from
     /// - `bot`: what the bot shows to etcd
-    public static Optional<String> script(Plan plan, ClusterState seen, Credentials bot) {
-        return new PastedScript(plan, seen, bot).write();
+    public static Optional<String> script(Plan plan, Digest digest, ClusterState seen, Credentials bot) {
+        return new PastedScript(plan, digest, seen, bot).write();
     }
 
     /// Returns an action on a pod as lines of the script that Quorate prints when it may not change the pods. They call

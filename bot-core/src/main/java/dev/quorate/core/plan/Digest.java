@@ -2,7 +2,7 @@ package dev.quorate.core.plan;
 
 import java.util.Locale;
 
-/// The SHA-256 of a plan's canonical text, in hex. People type its first characters.
+/// The SHA-256 of a plan as it was first stored, in hex. People type its first characters.
 public record Digest(String hex) {
     private static final int SHORT_LENGTH = 8;
 

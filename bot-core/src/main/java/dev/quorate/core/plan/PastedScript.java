@@ -89,6 +89,7 @@ final class PastedScript {
         """;
 
     private final Plan plan;
+    private final Digest digest;
     private final ClusterState seen;
     private final Credentials bot;
     private final EtcdctlCalls calls;
@@ -105,7 +106,8 @@ final class PastedScript {
 
     private final List<Integer> uncheckedSteps = new ArrayList<>();
 
-    PastedScript(Plan plan, ClusterState seen, Credentials bot) {
+    PastedScript(Plan plan, Digest digest, ClusterState seen, Credentials bot) {
+        this.digest = digest;
         this.plan = plan;
         this.seen = seen;
         this.bot = bot;
@@ -139,10 +141,10 @@ final class PastedScript {
     private String assemble() {
         var cluster = listClusterChecks();
         var endpoints = EtcdctlCalls.findEndpointsIn(Stream.concat(cluster.stream(), steps.stream()));
-        var end = "END_OF_PLAN_" + plan.digest().brief();
+        var end = "END_OF_PLAN_" + digest.brief();
         var lines = new ArrayList<>(introduce(end, endpoints));
         lines.addAll(List.of("", "bash /dev/fd/3 3<<'" + end + "'", "set -euo pipefail"));
-        lines.add("progress=~/.quorate-plan-" + plan.digest().brief());
+        lines.add("progress=~/.quorate-plan-" + digest.brief());
         lines.add(FUNCTIONS);
         lines.addAll(calls.defineCall(endpoints));
         bot.user().ifPresent(user -> lines.addAll(askForPassword(user)));

@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What will be done, as a value. Two plans are the same if and only if their canonical texts are equal. The Digest
-/// that people approve is the hash of that text.
+/// What will be done, as a value. The [Digest] that people approve is the hash of its stored form.
 ///
 /// - `observedAt`: the start of the observation that the plan was made from; `fingerprint`: what that observation
 ///   showed
@@ -244,15 +243,6 @@ public record Plan(
             members = Forecast.applyStep(members, step, steps);
         }
         return members;
-    }
-
-    /// The canonical text: everything that runs and everything it was made from.
-    public String canonical() {
-        return CanonicalPlanText.text(this);
-    }
-
-    public Digest digest() {
-        return new Digest(Fingerprint.sha256(canonical()));
     }
 
     /// Steps are counted from 1, as people do.

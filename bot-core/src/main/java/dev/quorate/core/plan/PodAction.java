@@ -136,14 +136,6 @@ public sealed interface PodAction extends Action.OnHost {
             this(pod, container, image, peerUrl, variables, flags, rewritesState, List.of());
         }
 
-        /// This text is part of a plan's digest, and stored plans have no `command`.
-        @Override
-        public String toString() {
-            return "StartInPod[pod=" + pod + ", container=" + container + ", image=" + image + ", peerUrl=" + peerUrl
-                    + ", variables=" + variables + ", flags=" + flags + ", rewritesState=" + rewritesState
-                    + (command.isEmpty() ? "" : ", command=" + command) + "]";
-        }
-
         @Override
         public Effects effects() {
             var started = new Lifecycle.Started(container, peerUrl);

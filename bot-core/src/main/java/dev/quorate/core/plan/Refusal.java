@@ -2,8 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Remedy;
 
-/// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next. The
-/// code is not stored.
+/// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next.
 public record Refusal(RefusalCode code, String what, String why, Remedy remedy) implements Planned {
     /// For a remedy that holds no command which asks for a plan.
     public Refusal(RefusalCode code, String what, String why, String instead) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 /// Something that the approver must know and the steps do not show. Cards and the gate go by its kind and its host, so
 /// its words can be changed freely.
 ///
-/// - `label`: what is printed before the words. It is kept, because the plan's digest covers it
+/// - `label`: what is printed before the words. It is stored, so that a plan keeps the text that was approved
 /// - `host`: whose writes are meant, for the kinds that say so
 public record Remark(Kind kind, String label, String words, Optional<String> host) {
     private static final String WARNING_LABEL = "WARNING: ";
@@ -25,7 +25,7 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         AFTERWARDS("Afterwards: "),
         /// The preflight checks that have passed. The card leaves them out.
         READY("Ready: "),
-        /// The last restore test. It is not on the card and not hashed, because it says nothing of what runs.
+        /// The last restore test. It is not on the card, because it says nothing of what runs.
         PROVEN(""),
         /// The units that depend on etcd. It is shown under Risk.
         DEPENDENTS("Dependent units: "),
@@ -100,11 +100,6 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
     /// Reads a remark that has only text: a plain note, one that begins with `WARNING: `, or any of an older plan.
     public static Remark parse(String text) {
         return StoredRemarkParser.parse(text);
-    }
-
-    /// Whether [#parse] gives this remark back. Only otherwise are its kind and its host stored and hashed.
-    public boolean isDerivableFromText() {
-        return equals(parse(text()));
     }
 
     public boolean isWarning() {

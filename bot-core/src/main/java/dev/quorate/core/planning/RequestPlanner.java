@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.SourceLogReader;
@@ -194,6 +195,6 @@ public record RequestPlanner(
         var bot = cluster.etcd()
                 .readVitals(endpoint, Set.of(), CREDENTIALS_DEADLINE)
                 .credentials();
-        return Commands.script(plan, seen, bot);
+        return Commands.script(plan, StoredJson.digestOfNew(plan), seen, bot);
     }
 }

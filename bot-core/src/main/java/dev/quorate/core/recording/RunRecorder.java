@@ -116,7 +116,7 @@ public final class RunRecorder {
         if (isSecondTaken || !findLastChange(plan.ask().cluster()).equals(lastChange)) {
             return Optional.empty();
         }
-        var run = new RunId(second + plan.digest().brief());
+        var run = new RunId(second + request.digest().brief());
         var entry = new RunEntry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
         var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)), Optional.empty());
         onProposed.accept(proposed);
@@ -133,7 +133,7 @@ public final class RunRecorder {
     /// Begins a record that has no card and takes no votes. The caller appends its events, and closes it.
     public RunEntry proposeWithoutCard(Request request, Place place) {
         var run = new RunId(RUN_ID_TIME_FORMAT.format(request.posted()) + "-"
-                + request.plan().digest().brief());
+                + request.digest().brief());
         return audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place, List.of()));
     }
 

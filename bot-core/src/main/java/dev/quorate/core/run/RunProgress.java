@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /// The state of a run, derived only from its events.
 ///
-/// - `digest`: the plan's digest, cached because every event needs it and the plan is long
 /// - `place`: where it was asked for; `mirrors`: where else it is shown, at most one in each other chat
 /// - `votes`: the counted votes; `support`: who currently supports the run
 /// - `mark`, `phase`: the step that is next or under way, and what is known about it
@@ -40,7 +39,6 @@ import java.util.stream.Stream;
 public record RunProgress(
         RunId run,
         Request request,
-        Digest digest,
         Place place,
         List<Place> mirrors,
         RunState state,
@@ -116,6 +114,10 @@ public record RunProgress(
     }
 
     /// The plan that this run carries out.
+    public Digest digest() {
+        return request.digest();
+    }
+
     public Plan plan() {
         return request.plan();
     }

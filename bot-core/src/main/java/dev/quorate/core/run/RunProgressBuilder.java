@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.fingerprint.FingerprintReader;
-import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +19,6 @@ import java.util.Optional;
 final class RunProgressBuilder {
     private final RunId run;
     private final Request request;
-    private final Digest digest;
     private final Place place;
     private final List<Place> mirrorPlaces;
     private final List<Vote> votes = new ArrayList<>();
@@ -46,7 +44,6 @@ final class RunProgressBuilder {
     RunProgressBuilder(RunEntry first, RunEvent.Proposed proposed) {
         run = first.run();
         request = proposed.request();
-        digest = request.plan().digest();
         support = PlanSupporters.of(request);
         place = proposed.place();
         mirrorPlaces = proposed.mirrors();
@@ -59,7 +56,6 @@ final class RunProgressBuilder {
     RunProgressBuilder(RunProgress from) {
         run = from.run();
         request = from.request();
-        digest = from.digest();
         place = from.place();
         mirrorPlaces = from.mirrors();
         votes.addAll(from.votes());
@@ -274,7 +270,6 @@ final class RunProgressBuilder {
         return new RunProgress(
                 run,
                 request,
-                digest,
                 place,
                 mirrorPlaces,
                 state,

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataTrail.Retirement;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -212,9 +213,11 @@ final class ReturnedHostStopper {
             throws InterruptedException {
         var now = context.clock().now();
         var asked = run.request();
+        var stop = plan.askedBy(asked.asker());
         var last = context.recorder()
                 .proposeWithoutCard(
-                        new Request(plan.askedBy(asked.asker()), asked.rule(), now, now, asked.origin()), run.place());
+                        new Request(stop, StoredJson.digestOfNew(stop), asked.rule(), now, now, asked.origin()),
+                        run.place());
         if (tries.merge(returned.host(), 1, Integer::sum) >= MAX_TRIES) {
             settle(returned.host());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
@@ -32,7 +33,7 @@ class ApprovalDecisionTest {
     static Request request(Plan plan, int approvals, boolean reason, boolean typeClusterName) {
         var rule = new Rule(
                 approvals, Set.of("etcd-oncall"), Duration.ofMinutes(15), reason, typeClusterName, false, false);
-        return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
+        return Request.of(plan, rule, POSTED, Origin.UNKNOWN);
     }
 
     private static Request one() {
@@ -48,12 +49,11 @@ class ApprovalDecisionTest {
     }
 
     static Vote.Yes yes(Request request, Person person, String account, Instant at) {
-        return new Vote.Yes(person.name(), account, request.plan().digest(), at, Optional.empty(), Optional.empty());
+        return new Vote.Yes(person.name(), account, request.digest(), at, Optional.empty(), Optional.empty());
     }
 
     static Vote.No no(Request request, Person person, String reason) {
-        return new Vote.No(
-                person.name(), "unix:" + person.name(), request.plan().digest(), SOON, reason);
+        return new Vote.No(person.name(), "unix:" + person.name(), request.digest(), SOON, reason);
     }
 
     /// Rules on a vote when both people are in good standing, so only the vote itself can be at fault.
@@ -75,7 +75,7 @@ class ApprovalDecisionTest {
     @Test
     void stored_approvals_from_a_chat_alone_permit_nothing_if_the_rule_demands_the_terminal() {
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, true, false);
-        var request = new Request(Plans.replace(), rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
+        var request = Request.of(Plans.replace(), rule, POSTED, Origin.UNKNOWN);
         List<Vote> inChat = List.of(yes(request, BOB, "slack:U1", SOON), yes(request, CAROL, "slack:U2", SOON));
 
         assertThat(ApprovalDecision.of(request, inChat, SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
@@ -88,10 +88,8 @@ class ApprovalDecisionTest {
         var request = one();
         assertThat(with(request, List.of(), yes(request, BOB), BOB, SOON))
                 .isInstanceOfSatisfying(ApprovalDecision.Permitted.class, permitted -> {
-                    assertThat(permitted.permit().digest())
-                            .isEqualTo(request.plan().digest());
-                    assertThat(permitted.permit())
-                            .hasToString("permit for " + request.plan().digest() + " by bob");
+                    assertThat(permitted.permit().digest()).isEqualTo(request.digest());
+                    assertThat(permitted.permit()).hasToString("permit for " + request.digest() + " by bob");
                 });
     }
 
@@ -102,7 +100,7 @@ class ApprovalDecisionTest {
         assertThat(objection(request, yes(request, ALICE, account, SOON), ALICE))
                 .isEqualTo("The vote does not count. alice asked for this plan, and nobody can approve their own plan."
                         + " Get somebody else in etcd-oncall to say `approve "
-                        + request.plan().digest() + "`.");
+                        + request.digest() + "`.");
     }
 
     @Test
@@ -157,8 +155,7 @@ class ApprovalDecisionTest {
         var request = request(unreasoned(), 1, true, false);
         assertThat(objection(request, yes(request, BOB), BOB))
                 .contains("A destructive plan needs a reason for the audit record", "because ...");
-        var reasoned =
-                new Vote.Yes("bob", "unix:bob", request.plan().digest(), SOON, Optional.of("disk"), Optional.empty());
+        var reasoned = new Vote.Yes("bob", "unix:bob", request.digest(), SOON, Optional.of("disk"), Optional.empty());
         assertThat(objection(request, reasoned, BOB)).isEqualTo("counted");
         assertThat(objection(request(Plans.replace(), 1, true, false), yes(one(), BOB), BOB))
                 .as("the ask gave one")
@@ -169,7 +166,7 @@ class ApprovalDecisionTest {
     @Test
     void who_has_to_type_more_is_told_all_of_it_at_once() {
         var request = request(unreasoned(), 2, true, true);
-        var brief = request.plan().digest().brief();
+        var brief = request.digest().brief();
         var whole = "Say `approve " + brief + " on prod-eu because ...`";
         assertThat(objection(request, yes(request, BOB), BOB)).endsWith(whole + ".");
         assertThat(objection(request, voted(request, "bob", Optional.of("disk"), Optional.empty()), BOB))
@@ -180,18 +177,18 @@ class ApprovalDecisionTest {
         assertThat(objection(request, List.of(first), yes(request, CAROL), CAROL, SOON))
                 .contains("Say `approve " + brief + " on prod-eu`, if");
         assertThat(ApprovalDecision.approveCommand(request(Plans.replace(), 1, true, false), List.of()))
-                .isEqualTo("approve " + Plans.replace().digest().brief());
+                .isEqualTo("approve " + StoredJson.digestOfNew(Plans.replace()).brief());
     }
 
     private static Vote.Yes voted(Request request, String who, Optional<String> reason, Optional<ClusterName> named) {
-        return new Vote.Yes(who, "unix:" + who, request.plan().digest(), SOON, reason, named);
+        return new Vote.Yes(who, "unix:" + who, request.digest(), SOON, reason, named);
     }
 
     @ParameterizedTest(name = "reason [{0}]")
     @ValueSource(strings = {"", " ", "\t\n", "\u2003"})
     void a_blank_reason_is_none(String blank) {
         var request = request(Plans.replace(Plans.ask("alice", Optional.of(blank))), 1, true, false);
-        var vote = new Vote.Yes("bob", "unix:bob", request.plan().digest(), SOON, Optional.of(blank), Optional.empty());
+        var vote = new Vote.Yes("bob", "unix:bob", request.digest(), SOON, Optional.of(blank), Optional.empty());
         assertThat(objection(request, vote, BOB)).contains("needs a reason for the audit record");
         assertThat(ApprovalDecision.of(request, List.of(vote), SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
         assertThat(objection(one(), no(one(), BOB, blank), BOB)).contains("A denial needs a reason.");
@@ -207,12 +204,7 @@ class ApprovalDecisionTest {
 
     private static Vote.Yes named(Request request, String cluster) {
         return new Vote.Yes(
-                "bob",
-                "unix:bob",
-                request.plan().digest(),
-                SOON,
-                Optional.empty(),
-                Optional.of(new ClusterName(cluster)));
+                "bob", "unix:bob", request.digest(), SOON, Optional.empty(), Optional.of(new ClusterName(cluster)));
     }
 
     @Test

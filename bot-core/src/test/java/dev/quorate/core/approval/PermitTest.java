@@ -20,7 +20,7 @@ class PermitTest {
                 .isInstanceOfSatisfying(ApprovalDecision.Permitted.class, permitted -> {
                     var permit = permitted.permit();
                     assertThat(permit.plan()).isEqualTo(request.plan());
-                    assertThat(permit.digest()).isEqualTo(request.plan().digest());
+                    assertThat(permit.digest()).isEqualTo(request.digest());
                     assertThat(permit.votes()).containsExactly(vote);
                 });
     }
@@ -28,8 +28,7 @@ class PermitTest {
     @Test
     void a_request_says_how_many_of_whom_it_needs_and_who_does_not_count() {
         var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
-        var request = new Request(
-                Plans.replace(), rule, ApprovalDecisionTest.POSTED, ApprovalDecisionTest.SOON, Origin.UNKNOWN);
+        var request = Request.of(Plans.replace(), rule, ApprovalDecisionTest.POSTED, Origin.UNKNOWN);
         assertThat(request.describeNeededVotes()).isEqualTo("needs 2 approvals from etcd-oncall or sre (not alice)");
     }
 

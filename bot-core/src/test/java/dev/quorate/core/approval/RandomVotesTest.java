@@ -3,6 +3,7 @@ package dev.quorate.core.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plans;
 import java.time.Instant;
@@ -94,7 +95,8 @@ class RandomVotesTest {
                 now = now.plusSeconds(random.nextInt(150));
                 var person = PEOPLE.get(random.nextInt(PEOPLE.size()));
                 var rightPlan = random.nextInt(5) > 0;
-                var vote = vote(random, person, rightPlan ? plan.digest() : new Digest("0b".repeat(32)), now);
+                var vote = vote(
+                        random, person, rightPlan ? StoredJson.digestOfNew(plan) : new Digest("0b".repeat(32)), now);
                 var approvalDecision = ApprovalDecisionTest.with(request, counted, vote, person, now);
                 var answer = answer(approvalDecision);
                 assertThat(answer)

@@ -84,7 +84,7 @@ public final class DeliveryLoopTest {
         story.card(0, RunState.WAITING, "c0");
         post.run(Duration.ofMinutes(1));
         var ts = post.chat.standing().getFirst().ts;
-        var digest = Samples.request().plan().digest().hex();
+        var digest = Samples.request().digest().hex();
         assertThat(post.outbox.metadata("chat", "plan/" + digest)).hasValue("run-1");
         assertThat(post.outbox.metadata("chat", "card/run-1")).hasValue("C00000001 " + ts);
         assertThat(post.outbox.metadata("chat", "root/run-1")).hasValue("C00000001 " + ts);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -128,7 +129,13 @@ final class RestartTest {
     private void runs() {
         var plan = Samples.request().plan();
         journaled(new RunEvent.Voted(
-                new Vote.Yes("bob", "chat:U000000BOB", plan.digest(), Samples.AT, Optional.empty(), Optional.empty()),
+                new Vote.Yes(
+                        "bob",
+                        "chat:U000000BOB",
+                        StoredJson.digestOfNew(plan),
+                        Samples.AT,
+                        Optional.empty(),
+                        Optional.empty()),
                 Optional.empty()));
         journaled(new RunEvent.Permitted(List.of("bob")));
         journaled(new RunEvent.Closed(RunState.FAILED, "given up"));

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
@@ -39,7 +40,7 @@ public final class Samples {
     private static final MemberId DEAD = new MemberId(0x1609b5a3a078c227L);
     private static final Address HOST = new Address("10.0.1.2");
 
-    public static final String PLAN = plan().digest().brief();
+    public static final String PLAN = StoredJson.digestOfNew(plan()).brief();
 
     private Samples() {}
 
@@ -73,7 +74,7 @@ public final class Samples {
 
     public static Request request() {
         var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false);
-        return new Request(plan(), rule, AT, AT.plus(rule.expires()), Origin.UNKNOWN);
+        return Request.of(plan(), rule, AT, Origin.UNKNOWN);
     }
 
     private static Plan plan() {

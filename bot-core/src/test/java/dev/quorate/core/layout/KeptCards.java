@@ -38,7 +38,7 @@ public final class KeptCards {
     /// Returns the card as it is posted, after one vote, and then in every later state, with long texts.
     public static List<Card> listStates(Plan plan) {
         var first = new Vote.Yes(
-                "bob", "unix:bob", plan.digest(), Scenes.AT, Optional.of("sure ".repeat(40)), Optional.empty());
+                "bob", "unix:bob", Scenes.digestOf(plan), Scenes.AT, Optional.of("sure ".repeat(40)), Optional.empty());
         var approved = List.of(first, Scenes.yes(plan, "carol"));
         var steps = plan.steps().size();
         var cards = new ArrayList<Card>();

@@ -17,6 +17,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -58,10 +59,20 @@ public final class Scenes {
 
     private Scenes() {}
 
+    /// Stands for the plan's digest, so that the golden cards do not change with the stored form of plans.
+    public static Digest digestOf(Plan plan) {
+        return new Digest(Fingerprint.sha256(plan.title() + plan.steps().size()));
+    }
+
     public static Card card(
             Plan plan, Rule rule, RunState state, Mark mark, int verified, List<Vote> votes, String last) {
-        var request =
-                new Request(plan, rule, AT.plusMillis(900), AT.plusMillis(900).plus(rule.expires()), Origin.UNKNOWN);
+        var request = new Request(
+                plan,
+                digestOf(plan),
+                rule,
+                AT.plusMillis(900),
+                AT.plusMillis(900).plus(rule.expires()),
+                Origin.UNKNOWN);
         return new Card(
                 RUN,
                 request,
@@ -86,11 +97,11 @@ public final class Scenes {
 
     public static Vote yes(Plan plan, String person) {
         return new Vote.Yes(
-                person, "slack:U024BE7LH", plan.digest(), AT.plusSeconds(60), Optional.empty(), Optional.empty());
+                person, "slack:U024BE7LH", digestOf(plan), AT.plusSeconds(60), Optional.empty(), Optional.empty());
     }
 
     public static Vote no(Plan plan, String person, String why) {
-        return new Vote.No(person, "slack:U024BE7LJ", plan.digest(), AT.plusSeconds(60), why);
+        return new Vote.No(person, "slack:U024BE7LJ", digestOf(plan), AT.plusSeconds(60), why);
     }
 
     public static Notice.HostLines about(int step) {

@@ -106,7 +106,7 @@ class EventNoticesTest {
                 .flatMap(count -> told(entries, count).stream())
                 .filter(notice -> !(notice instanceof Notice.CardShown))
                 .map(Notice::text)
-                .map(line -> line.replace(SampleRuns.request().plan().digest().brief(), "DIGEST"))
+                .map(line -> line.replace(SampleRuns.request().digest().brief(), "DIGEST"))
                 .toList();
         assertThat(lines)
                 .containsExactly(

@@ -260,6 +260,6 @@ final class QuorumPictureTest {
                 List.of(),
                 Collections.nCopies(8, look));
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
-        return new Request(plan, rule, AT, AT.plus(rule.expires()), Origin.UNKNOWN);
+        return Request.of(plan, rule, AT, Origin.UNKNOWN);
     }
 }

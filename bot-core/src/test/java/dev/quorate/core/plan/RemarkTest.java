@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.json.StoredJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class RemarkTest {
         var allowed = noting(Remark.Kind.FINAL_UPGRADE, "Take care.");
 
         assertThat(allowed.remarks()).isEqualTo(warned.remarks());
-        assertThat(allowed.digest()).isNotEqualTo(warned.digest());
+        assertThat(StoredJson.digestOfNew(allowed)).isNotEqualTo(StoredJson.digestOfNew(warned));
     }
 
     private static Plan noting(Remark.Kind kind, String words) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -70,7 +71,8 @@ final class RecordedDeletionsTest {
 
     private static List<RunEntry> run(Plan plan, String words) {
         var sample = SampleRuns.request();
-        var request = new Request(plan, sample.rule(), sample.posted(), sample.expires(), sample.origin());
+        var request = new Request(
+                plan, StoredJson.digestOfNew(plan), sample.rule(), sample.posted(), sample.expires(), sample.origin());
         var entries = new ArrayList<>(SampleRuns.entries(words));
         entries.set(
                 0,

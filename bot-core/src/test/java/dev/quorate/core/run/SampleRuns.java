@@ -33,7 +33,7 @@ public final class SampleRuns {
     public static Request request() {
         var plan = Plans.replace();
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
-        return new Request(plan, rule, POSTED, POSTED.plus(rule.expires()), Origin.UNKNOWN);
+        return Request.of(plan, rule, POSTED, Origin.UNKNOWN);
     }
 
     public static RunProgress progress(String words) {
@@ -123,6 +123,6 @@ public final class SampleRuns {
     }
 
     private static Vote vote() {
-        return new Vote.Yes("bob", "unix:bob", request().plan().digest(), POSTED, Optional.of("go"), Optional.empty());
+        return new Vote.Yes("bob", "unix:bob", request().digest(), POSTED, Optional.of("go"), Optional.empty());
     }
 }

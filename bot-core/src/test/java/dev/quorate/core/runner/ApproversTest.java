@@ -145,8 +145,8 @@ final class ApproversTest {
     @Test
     void every_approver_is_asked_and_nobody_who_denied() {
         var carol = new Vote.Yes(
-                "carol", "slack:U2", SampleRuns.request().plan().digest(), NOW, Optional.empty(), Optional.empty());
-        var no = new Vote.No("dave", "slack:U3", SampleRuns.request().plan().digest(), NOW, "too late");
+                "carol", "slack:U2", SampleRuns.request().digest(), NOW, Optional.empty(), Optional.empty());
+        var no = new Vote.No("dave", "slack:U3", SampleRuns.request().digest(), NOW, "too late");
         assertThat(objection(run(SLACK, no, yes("slack:U1")))).isEmpty();
         assertThat(objection(run(SLACK, yes("slack:U1"), carol)))
                 .as("one is enough")
@@ -165,8 +165,7 @@ final class ApproversTest {
     }
 
     private static Vote yes(String account) {
-        return new Vote.Yes(
-                "bob", account, SampleRuns.request().plan().digest(), NOW, Optional.empty(), Optional.empty());
+        return new Vote.Yes("bob", account, SampleRuns.request().digest(), NOW, Optional.empty(), Optional.empty());
     }
 
     private static RunProgress run(Place place, Vote... votes) {
@@ -176,7 +175,7 @@ final class ApproversTest {
     private static RunProgress run(int approvals, Place place, Vote... votes) {
         var rule =
                 new Rule(approvals, Set.of("leads", "etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
-        var request = new Request(Plans.replace(), rule, NOW, NOW.plus(rule.expires()), Origin.UNKNOWN);
+        var request = Request.of(Plans.replace(), rule, NOW, Origin.UNKNOWN);
         var events = new ArrayList<RunEvent>(List.of(new RunEvent.Proposed(request, place, List.of())));
         Arrays.stream(votes)
                 .map(vote -> new RunEvent.Voted(vote, Optional.empty()))

@@ -110,7 +110,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         var ask = plan.ask();
         var accounts = request.origin().accounts();
         return describePerson(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst()) + " asked for plan "
-                + plan.digest().brief() + nameClusterUnlessInTitle(plan) + ": "
+                + request.digest().brief() + nameClusterUnlessInTitle(plan) + ": "
                 + plan.title() + ", " + Amounts.count(plan.steps().size(), "step") + ", "
                 + plan.risk().word()
                 + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; "

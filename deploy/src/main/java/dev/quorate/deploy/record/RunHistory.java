@@ -64,7 +64,7 @@ public final class RunHistory {
         var lines = new ArrayList<String>();
         lines.add("run " + last.entry().run() + " - " + plan.title() + EventText.nameClusterUnlessInTitle(plan) + " - "
                 + last.now().stateLabel());
-        lines.add("plan " + plan.digest().hex());
+        lines.add("plan " + last.now().digest().hex());
         PlanPlainText.of(plan).lines().map(TextEscaper::escapeLine).forEach(lines::add);
         lines.add("");
         lines.addAll(eventLines());
@@ -111,13 +111,13 @@ public final class RunHistory {
                 .put("at", entry.at().toString())
                 .put("room", place.room())
                 .put("thread", place.thread())
-                .put("plan", plan.digest().brief())
+                .put("plan", event.now().digest().brief())
                 .put("run", entry.run().value())
                 .put("step", findStep(entry.event()).map(Mark::step).orElse(null))
                 .put("sequence", entry.sequence())
                 .put("event", entry.event().getClass().getSimpleName());
         if (entry.event() instanceof RunEvent.Proposed(var request, _, _)) {
-            json.put("digest", plan.digest().hex())
+            json.put("digest", request.digest().hex())
                     .put("risk", plan.risk().word())
                     .put("expires", request.expires().toString());
         }

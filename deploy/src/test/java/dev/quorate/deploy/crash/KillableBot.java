@@ -106,7 +106,7 @@ final class KillableBot {
                     && found.votes().size() < needed
                     && found.votes().stream().noneMatch(vote -> vote.person().equals(who))) {
                 var counted = found.votes().size();
-                says(who, "approve " + found.request().plan().digest().brief() + " on prod-eu" + WHY);
+                says(who, "approve " + found.request().digest().brief() + " on prod-eu" + WHY);
                 await("the vote of " + who, run -> run.votes().size() > counted || rests(run.state()));
             }
         }

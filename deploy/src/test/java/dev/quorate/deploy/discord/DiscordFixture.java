@@ -183,7 +183,7 @@ final class DiscordFixture implements ChatFixture {
                                         cluster,
                                         run.request().asker(),
                                         run.run(),
-                                        run.request().plan().digest().hex(),
+                                        run.request().digest().hex(),
                                         channel,
                                         card,
                                         root))));

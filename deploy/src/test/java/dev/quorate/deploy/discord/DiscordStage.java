@@ -132,7 +132,7 @@ final class DiscordStage implements AutoCloseable {
     }
 
     String digest() {
-        return progress().request().plan().digest().hex();
+        return progress().request().digest().hex();
     }
 
     RunProgress progress() {

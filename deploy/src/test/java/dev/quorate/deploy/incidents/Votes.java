@@ -43,7 +43,7 @@ record Votes(BotWithBothChats bot) {
     /// Votes with the card's button; in Discord it opens a form.
     List<Long> press(Incident incident, RunProgress run) {
         var voter = incident.engineer(1);
-        var digest = run.request().plan().digest().hex();
+        var digest = run.request().digest().hex();
         if (incident.isAtSlack()) {
             var pressed =
                     bot.slack().person(voter.slack()).clicks(incident.slackRoom(), card(incident, run), "approve");
@@ -59,7 +59,7 @@ record Votes(BotWithBothChats bot) {
     /// Votes by command on a run that is under way. The vote is too late, and the run's rooms are notified.
     List<Long> say(Incident incident, RunProgress run, int beside) {
         var voter = incident.engineer(beside);
-        var brief = run.request().plan().digest().brief();
+        var brief = run.request().digest().brief();
         return List.of(
                 incident.isAtSlack()
                         ? acknowledged(

@@ -119,8 +119,7 @@ final class TwoPeopleTest {
         says(engine, asker, "replace member 10.0.1.2 because its disk died");
         Await.until("a plan", () -> journal.runs().size() > before);
         var run = journal.runs().getFirst();
-        var plan =
-                RunProgress.of(journal.entries(run)).request().plan().digest().hex();
+        var plan = RunProgress.of(journal.entries(run)).request().digest().hex();
         voters.forEach(voter -> says(engine, voter, "approve " + plan));
         Await.until("an event for each vote", () -> journal.entries(run).size() == 1 + voters.size());
         var answers = answers(run, asker);

@@ -264,6 +264,6 @@ final class WhoDecidesTest {
     }
 
     private static String planOf(Card card) {
-        return card.plan().digest().brief();
+        return card.digest().brief();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.deploy.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.AuditRecord;
@@ -86,7 +87,8 @@ final class ExportTest {
         assertThat(markdown())
                 .noneMatch(line -> line.contains("base64"))
                 .contains("- 02:11:51  bob approved plan "
-                        + RecordedRun.PLAN.digest().brief() + ", because \"checked twice\". The run started.");
+                        + StoredJson.digestOfNew(RecordedRun.PLAN).brief()
+                        + ", because \"checked twice\". The run started.");
         assertThat(String.join("\n", html()))
                 .contains("--good-tint", "class=\"badge good\"", "class=\"lanes\"", "default-src 'none'")
                 .doesNotContain("<script", "<link", "src=", "href=", "url(");

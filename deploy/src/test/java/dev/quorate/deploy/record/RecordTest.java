@@ -2,6 +2,7 @@ package dev.quorate.deploy.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -55,12 +56,12 @@ final class RecordTest {
     @Test
     void the_story_of_a_run_is_its_plan_and_one_line_for_each_event() {
         RecordedRun.writeTo(journal);
-        var brief = RecordedRun.PLAN.digest().brief();
+        var brief = StoredJson.digestOfNew(RecordedRun.PLAN).brief();
         var story = RunHistory.of(journal.entries(RecordedRun.RUN)).toLines();
         assertThat(story.subList(0, 2))
                 .containsExactly(
                         "run 20261122-021142-7f3a91c2 - replace member 10.0.1.2 in prod-eu - done",
-                        "plan " + RecordedRun.PLAN.digest().hex());
+                        "plan " + StoredJson.digestOfNew(RecordedRun.PLAN).hex());
         assertThat(String.join("\n", story.subList(story.indexOf("") + 1, story.size()))
                         .replace(brief, "DIGEST"))
                 .isEqualTo(ExpectedOutput.SHOW);
@@ -116,9 +117,9 @@ final class RecordTest {
                         "step", "step", "step", "run");
         assertThat(lines)
                 .allSatisfy(line -> assertThat(line.get("plan").asText())
-                        .isEqualTo(RecordedRun.PLAN.digest().brief()));
+                        .isEqualTo(StoredJson.digestOfNew(RecordedRun.PLAN).brief()));
         assertThat(lines.getFirst().get("digest").asText())
-                .isEqualTo(RecordedRun.PLAN.digest().hex());
+                .isEqualTo(StoredJson.digestOfNew(RecordedRun.PLAN).hex());
         assertThat(lines.getFirst().get("step").isNull()).isTrue();
         assertThat(lines.getLast().get("state").asText()).isEqualTo("done");
         assertThat(lines.get(7).get("step").asInt()).isEqualTo(1);
@@ -175,10 +176,11 @@ final class RecordTest {
         RecordedRun.writeTo(journal);
         var other = waiting();
         spoil(RecordedRun.RUN);
-        var digest = RecordedRun.plan("10.0.1.3").digest();
+        var digest = StoredJson.digestOfNew(RecordedRun.plan("10.0.1.3"));
         assertThat(RunMatch.find(journal, digest.brief().toUpperCase(Locale.ROOT)))
                 .isEqualTo(new RunMatch.OneRun(other));
-        assertThat(RunMatch.find(journal, RecordedRun.PLAN.digest().brief()))
+        assertThat(RunMatch.find(
+                        journal, StoredJson.digestOfNew(RecordedRun.PLAN).brief()))
                 .isEqualTo(new RunMatch.OneRun(RecordedRun.RUN));
     }
 
@@ -200,7 +202,7 @@ final class RecordTest {
     void a_run_is_found_by_its_id_and_by_the_digest_that_people_typed() {
         RecordedRun.writeTo(journal);
         var other = waiting();
-        var digest = RecordedRun.PLAN.digest();
+        var digest = StoredJson.digestOfNew(RecordedRun.PLAN);
         assertThat(List.of("20261122-021142-7f3a91c2", digest.brief(), digest.hex()))
                 .allSatisfy(word ->
                         assertThat(RunMatch.find(journal, word)).isEqualTo(new RunMatch.OneRun(RecordedRun.RUN)));
@@ -229,7 +231,7 @@ final class RecordTest {
                         RecordedRun.request(RecordedRun.PLAN, RecordedRun.ASKED),
                         new Place("console:ops", "t3"),
                         List.of()));
-        var word = RecordedRun.PLAN.digest().brief();
+        var word = StoredJson.digestOfNew(RecordedRun.PLAN).brief();
         assertThat(RunMatch.find(journal, word))
                 .isEqualTo(new RunMatch.None(
                         word + " matches 2 runs: " + again + ", " + RecordedRun.RUN + "; write one of these"));

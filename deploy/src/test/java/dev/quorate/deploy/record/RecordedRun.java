@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -130,7 +131,7 @@ final class RecordedRun {
 
     /// Writes the whole run.
     static void writeTo(AuditRecord auditRecord) {
-        var digest = PLAN.digest();
+        var digest = StoredJson.digestOfNew(PLAN);
         var pen = new Pen(auditRecord, RUN, ASKED);
         pen.write(0, new RunEvent.Proposed(request(PLAN, ASKED), new Place("console:ops", "t1"), List.of()));
         pen.write(

@@ -2,6 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.runbooks.stage.TestBot;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ final class DeniedBeforeTest {
             bot.clock.advance(Duration.ofHours(25));
 
             var fresh = bot.card("alice", ASK).request().plan();
-            bot.reply("alice", "withdraw " + fresh.digest().brief());
+            bot.reply("alice", "withdraw " + StoredJson.digestOfNew(fresh).brief());
             bot.clock.advance(Duration.ofSeconds(2));
 
             assertThat(fresh.denials()).isEmpty();

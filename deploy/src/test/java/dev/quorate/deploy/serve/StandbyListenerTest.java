@@ -170,7 +170,7 @@ final class StandbyListenerTest {
 
     private String card() {
         return MessageIndex.of(record.outbox(), "slack")
-                .findCard(run().request().plan().digest().hex())
+                .findCard(run().request().digest().hex())
                 .orElseThrow()
                 .id();
     }

@@ -162,7 +162,7 @@ final class SlackFixture implements ChatFixture {
                                         cluster,
                                         run.request().asker(),
                                         run.run(),
-                                        run.request().plan().digest().hex(),
+                                        run.request().digest().hex(),
                                         channel,
                                         card,
                                         root))));

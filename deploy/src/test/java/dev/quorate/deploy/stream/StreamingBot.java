@@ -91,7 +91,7 @@ final class StreamingBot {
         engine.recover();
         says("alice", "replace member 10.0.1.2 because its disk died");
         await(() -> !store.auditRecord().runs().isEmpty());
-        says("bob", "approve " + run().request().plan().digest().brief());
+        says("bob", "approve " + run().request().digest().brief());
         await(() -> run().state().isOver());
         System.out.println("state " + run().state());
         System.out.println("events " + run().sequence());

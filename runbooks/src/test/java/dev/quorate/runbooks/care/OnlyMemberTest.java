@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.rehearsal.SimulatedMachines;
@@ -110,7 +111,7 @@ final class OnlyMemberTest {
         assertThat(plan.risk()).isEqualTo(Risk.CHANGING);
         assertThat(plan.remarks()).anyMatch(remark -> remark.contains("is a copy, and has every write that I know"));
         var told = bot.told();
-        bot.approve(plan.digest().brief());
+        bot.approve(StoredJson.digestOfNew(plan).brief());
 
         bot.awaitsAfter(told, RunState.DONE, RunState.VOID, RunState.NEEDS_PERSON);
         assertThat(bot.newestRun().state()).isEqualTo(RunState.DONE);

@@ -142,8 +142,8 @@ final class AdvisedReasonTest {
 
     private void assertNeedsReason(Card card) throws InterruptedException {
         assertThat(CardView.unabridged(card).toPlainText()).contains("To approve it, you must give a reason.");
-        var refused = (Notice.Refused)
-                bot.reply("bob", "approve " + card.plan().digest().brief());
+        var refused =
+                (Notice.Refused) bot.reply("bob", "approve " + card.digest().brief());
         assertThat(refused.refusal().code()).isEqualTo(RefusalCode.REASON_NEEDED);
     }
 
@@ -155,7 +155,6 @@ final class AdvisedReasonTest {
     }
 
     private Notice.VoteCast approve(Card card, String more) throws InterruptedException {
-        return (Notice.VoteCast)
-                bot.reply("bob", "approve " + card.plan().digest().brief() + more);
+        return (Notice.VoteCast) bot.reply("bob", "approve " + card.digest().brief() + more);
     }
 }

@@ -100,13 +100,7 @@ final class FailingWritesTest {
             says(
                     room,
                     "bob",
-                    "approve "
-                            + progress(room)
-                                    .orElseThrow()
-                                    .request()
-                                    .plan()
-                                    .digest()
-                                    .brief());
+                    "approve " + progress(room).orElseThrow().request().digest().brief());
         }
         room.await(() -> state(room).filter(RunState::isOver).isPresent() || store.isBroken());
     }

@@ -110,6 +110,6 @@ final class LateDeliveriesTest {
     }
 
     private static String brief(Notice card) {
-        return ((Notice.CardShown) card).card().request().plan().digest().brief();
+        return ((Notice.CardShown) card).card().request().digest().brief();
     }
 }

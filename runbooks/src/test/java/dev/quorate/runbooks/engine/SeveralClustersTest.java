@@ -70,7 +70,7 @@ final class SeveralClustersTest {
         cluster.breakEtcd(2);
         says(new Account("unix", "alice"), thread, "replace member 10.0.1.2 on " + name);
         var card = (Notice.CardShown) hears(thread, Notice.CardShown.class::isInstance);
-        says(BOB, thread, "approve " + card.card().request().plan().digest().brief());
+        says(BOB, thread, "approve " + card.card().request().digest().brief());
         hears(thread, notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.NEEDS_PERSON);
     }
 

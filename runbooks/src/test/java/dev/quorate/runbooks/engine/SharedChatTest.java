@@ -73,7 +73,7 @@ final class SharedChatTest {
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading.handleStoredMessages();
         var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
-        says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
+        says("bob", "approve " + card.card().request().digest().brief(), "t2");
         leading.handleStoredMessages();
         here.await(
                 notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE,
@@ -97,7 +97,7 @@ final class SharedChatTest {
                 new Place("console:ops", "t1"),
                 "replace member 10.0.1.2 because its disk died"));
         var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
-        says("alice", "approve " + card.card().request().plan().digest().brief(), "t2");
+        says("alice", "approve " + card.card().request().digest().brief(), "t2");
         leading.handleStoredMessages();
         here.await(Notice.Refused.class::isInstance, Await.DEADLINE);
         relay.showNewEntries();
@@ -147,7 +147,7 @@ final class SharedChatTest {
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading.handleStoredMessages();
         var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
-        says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
+        says("bob", "approve " + card.card().request().digest().brief(), "t2");
         leading.handleStoredMessages();
         here.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.PAUSED, Await.DEADLINE);
     }

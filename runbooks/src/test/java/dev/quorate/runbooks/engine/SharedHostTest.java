@@ -23,6 +23,7 @@ import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PublishedPorts;
@@ -137,7 +138,8 @@ final class SharedHostTest {
         var seen = inCompose(5).leads(2).state();
         var planned = (Plan) plan(command, seen);
         var plan = PublishedPorts.find(planned, seen).addTo(planned);
-        var script = Commands.script(plan, seen, Credentials.NONE).orElseThrow();
+        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), seen, Credentials.NONE)
+                .orElseThrow();
 
         var calls = plan.steps().stream()
                 .filter(Step::changes)
@@ -337,7 +339,8 @@ final class SharedHostTest {
                             : new EndpointView.Silent(port, view.evidence(), EndpointView.Silence.REFUSED, "refused"));
         }
         var seen = scene.state();
-        var script = Commands.script((Plan) plan("replace member 10.0.1.2", seen), seen, Credentials.NONE);
+        var script = Commands.script(
+                (Plan) plan("replace member 10.0.1.2", seen), new Digest("7f3a91c2".repeat(8)), seen, Credentials.NONE);
         var waits = script.orElseThrow()
                 .lines()
                 .filter(line -> line.contains("endpoint health"))

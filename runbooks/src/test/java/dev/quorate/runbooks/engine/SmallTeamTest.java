@@ -31,7 +31,7 @@ final class SmallTeamTest {
     void two_people_recover_with_the_name_and_a_reason() throws InterruptedException {
         startWith("alice", "bob");
         var card = bot.card("alice", RECOVER);
-        var approve = "approve " + card.plan().digest().brief();
+        var approve = "approve " + card.digest().brief();
 
         assertThat(card.request().explainApprovals())
                 .contains("One approval is enough, because fewer than two people besides alice can approve.");

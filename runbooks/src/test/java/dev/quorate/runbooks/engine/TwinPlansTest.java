@@ -49,8 +49,8 @@ final class TwinPlansTest {
 
         assertThat(progressOf(waiting).state()).isEqualTo(RunState.VOID);
         assertThat(progressOf(waiting).last())
-                .contains("Plan " + repair.plan().digest().brief(), "began to change the cluster");
-        var brief = waiting.plan().digest().brief();
+                .contains("Plan " + repair.digest().brief(), "began to change the cluster");
+        var brief = waiting.digest().brief();
         assertThat(bot.refusal("bob", "approve " + brief)).contains("`ask again " + brief + "`");
     }
 

@@ -28,7 +28,6 @@ final class UnansweredWriteTest {
             var second = ((Notice.CardShown) room.reply("carol", "save snapshot"))
                     .card()
                     .request()
-                    .plan()
                     .digest()
                     .brief();
             assertThat(room.reply("bob", "approve " + first + " because it is dead", Addressing.ADDRESSED)

@@ -17,7 +17,6 @@ final class WordsTest {
             var old = ((Notice.CardShown) room.reply("alice", "save snapshot"))
                     .card()
                     .request()
-                    .plan()
                     .digest()
                     .brief();
             assertThat(plan).isNotEqualTo(old);

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.members.UnstartedMemberDetector;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Refusal;
@@ -162,7 +163,7 @@ class JoinAddedMemberTest {
                     .request()
                     .plan();
             assertThat(plan.typedRemarks().has(Remark.Kind.LOSES_WRITES)).isTrue();
-            bot.approve(plan.digest().brief());
+            bot.approve(StoredJson.digestOfNew(plan).brief());
             bot.awaits(RunState.DONE);
             assertThat(machines.served()).singleElement().isEqualTo(real);
         }

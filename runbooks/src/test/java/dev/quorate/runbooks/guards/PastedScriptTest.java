@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMembers;
@@ -179,7 +180,8 @@ final class PastedScriptTest {
     }
 
     private static Optional<String> script(Runbook runbook, String line, Scene scene) {
-        return Commands.script(new RunbookCall(runbook, line, scene).plan(), scene.state(), ROOT);
+        return Commands.script(
+                new RunbookCall(runbook, line, scene).plan(), new Digest("7f3a91c2".repeat(8)), scene.state(), ROOT);
     }
 
     private static String cut(String text) {

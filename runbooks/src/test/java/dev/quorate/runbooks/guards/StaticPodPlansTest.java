@@ -3,6 +3,7 @@ package dev.quorate.runbooks.guards;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.care.StopMember;
@@ -42,7 +43,7 @@ final class StaticPodPlansTest {
                         new RunbookCall(new RemoveMember(), "remove member 10.0.1.2", pods(5, _ -> {})),
                         new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", lost))
                 .map(RunbookCall::plan)
-                .map(plan -> plan.title() + " " + plan.digest()
+                .map(plan -> plan.title() + " " + StoredJson.digestOfNew(plan)
                         + plan.steps().stream()
                                 .map(step -> "\n  " + step.title())
                                 .collect(Collectors.joining()))

@@ -170,7 +170,7 @@ final class MemoryBot implements ChatPort.Live {
                 var plan = card.request().plan();
                 if (card.state() == RunState.WAITING
                         && shownCards.add(card.run().value())) {
-                    var id = plan.digest().brief();
+                    var id = card.digest().brief();
                     room.accept(new Line(
                             "plan",
                             THREAD,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.notice.Card;
@@ -117,8 +118,10 @@ class PodNamesStoryTest {
     void the_digest_covers_what_the_short_names_stand_for() throws InterruptedException {
         var card = bot.card("alice", "restart member etcd-1 because it is time");
 
-        assertThat(card.plan().canonical())
-                .contains("title: restart member etcd-1 in", "The pods' DNS domain is etcd.store.svc.cluster.local.");
+        assertThat(StoredJson.MAPPER.valueToTree(card.plan()).toString())
+                .contains(
+                        "\"title\":\"restart member etcd-1 in",
+                        "The pods' DNS domain is etcd.store.svc.cluster.local.");
         assertThat(FullPlanLayout.toAttachment(card).text()).contains("DNS domain is etcd.store.svc.cluster.local.");
     }
 

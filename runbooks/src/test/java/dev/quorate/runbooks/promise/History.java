@@ -396,7 +396,7 @@ final class History implements AutoCloseable {
     }
 
     private static String brief(RunProgress run) {
-        return run.request().plan().digest().brief();
+        return run.request().digest().brief();
     }
 
     private void says(String who, String chat, boolean masked, String text) {

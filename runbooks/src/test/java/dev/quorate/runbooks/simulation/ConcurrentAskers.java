@@ -57,7 +57,7 @@ final class ConcurrentAskers {
     }
 
     void vote(Card card) {
-        var plan = card.request().plan().digest().brief();
+        var plan = card.digest().brief();
         var asker = card.request().asker();
         var rest = card.request().rule().typeClusterName() ? " on prod-eu" + BECAUSE : "";
         for (var other : ON_CALL) {

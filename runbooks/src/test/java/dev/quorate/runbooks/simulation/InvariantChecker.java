@@ -245,7 +245,7 @@ final class InvariantChecker {
         var people = new TreeSet<String>();
         run.votes().stream()
                 .filter(vote -> vote instanceof Vote.Yes yes
-                        && yes.digest().equals(plan.digest())
+                        && yes.digest().equals(run.digest())
                         && yes.at().isBefore(run.request().expires())
                         && (!run.request().rule().typeClusterName()
                                 || yes.named().equals(Optional.of(plan.ask().cluster()))))

@@ -159,7 +159,7 @@ final class MessageAudit {
     }
 
     private static String brief(RunProgress run) {
-        return run.request().plan().digest().brief();
+        return run.request().digest().brief();
     }
 
     void ended() {

@@ -70,7 +70,7 @@ final class SimulatedPeople {
             askers.vote(card);
             return;
         }
-        var plan = card.request().plan().digest().brief();
+        var plan = card.digest().brief();
         var rule = card.request().rule();
         var rest = rule.typeClusterName() ? " on prod-eu because it is time" : "";
         for (var left = world.odds.upTo(4); left > 0; left--) {

@@ -103,7 +103,7 @@ public final class PlanText {
 
     private static Card waiting(Plan plan) {
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false, false, false);
-        var request = new Request(plan, rule, Scene.AT, Scene.AT.plus(rule.expires()), Origin.UNKNOWN);
+        var request = Request.of(plan, rule, Scene.AT, Origin.UNKNOWN);
         return new Card(
                 new RunId("golden"),
                 request,

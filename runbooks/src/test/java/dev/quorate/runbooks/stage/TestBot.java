@@ -377,7 +377,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
     private String prepareApproval(Card card) {
         var request = card.request();
         typed = request.rule().typeClusterName() ? " on " + inventory().name() + " because it is time" : "";
-        return request.plan().digest().brief();
+        return request.digest().brief();
     }
 
     public String plan(String ask) throws InterruptedException {

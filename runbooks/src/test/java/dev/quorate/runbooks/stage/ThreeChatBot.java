@@ -98,8 +98,7 @@ public final class ThreeChatBot extends TestBot {
         var card = await(place.chat(), told -> told.place().equals(place) && told.notice() instanceof Notice.CardShown)
                 .notice();
         return new Asked(
-                place,
-                ((Notice.CardShown) card).card().request().plan().digest().brief());
+                place, ((Notice.CardShown) card).card().request().digest().brief());
     }
 
     /// All places where anything was told.

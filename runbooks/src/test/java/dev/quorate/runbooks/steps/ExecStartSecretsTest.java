@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
@@ -63,7 +64,8 @@ final class ExecStartSecretsTest {
             throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, execStart);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, scene.state(), NO_LOGIN).orElseThrow();
+        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+                .orElseThrow();
 
         assertThat(listCommands(plan)).contains("# ExecStart as on the host").doesNotContain("hunter");
         assertThat(script).doesNotContain("hunter").isEqualTo(SecretMask.apply(script));
@@ -96,7 +98,8 @@ final class ExecStartSecretsTest {
     void a_recovery_keeps_the_variables_too() throws IOException, InterruptedException {
         var scene = withUnit(scenes().loneSurvivor(3), 1, DOCKER + IMAGE + ETCD);
         var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();
-        var script = Commands.script(plan, scene.state(), NO_LOGIN).orElseThrow();
+        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+                .orElseThrow();
 
         assertThat(listCommands(plan) + script).doesNotContain("hunter");
         assertThat(runScriptOfDropIn(script))
@@ -108,7 +111,8 @@ final class ExecStartSecretsTest {
     void a_script_stops_before_any_change_if_the_unit_has_lost_a_flag_since() throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, "/usr/bin/etcd --initial-cluster-state=new" + ETCD);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, scene.state(), NO_LOGIN).orElseThrow();
+        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+                .orElseThrow();
         var check = findHereDocument(script.substring(0, script.indexOf("\nstep 1 ")), "awk");
 
         assertThat(sh(check + "echo fits")).isEqualTo("fits\n");
@@ -135,7 +139,8 @@ final class ExecStartSecretsTest {
             throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, execStart);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, scene.state(), NO_LOGIN).orElseThrow();
+        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+                .orElseThrow();
 
         assertThat(runScriptOfDropIn(SecretMask.apply(script))).isEqualTo(plannedCommand(plan));
     }

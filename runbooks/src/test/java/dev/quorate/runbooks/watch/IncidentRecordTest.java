@@ -43,7 +43,7 @@ final class IncidentRecordTest {
         bot.seconds(20);
         var _ = bot.reply("alice", "ack");
         var denied = ((Notice.CardShown) bot.reply("alice", "save snapshot")).card();
-        var _ = bot.reply("bob", "deny " + denied.request().plan().digest().brief() + " because the plan has one");
+        var _ = bot.reply("bob", "deny " + denied.request().digest().brief() + " because the plan has one");
         bot.restarts();
         bot.seconds(60);
         bot.runs("replace member 10.0.1.2");

@@ -200,7 +200,7 @@ final class WatchingBot implements AutoCloseable {
 
     void runsUntil(String ask, RunState state) throws InterruptedException {
         var card = bot.card("alice", ask + " because it is time");
-        bot.says("bob", "approve " + card.request().plan().digest().brief());
+        bot.says("bob", "approve " + card.digest().brief());
         bot.awaitNotice(notice ->
                 notice instanceof Notice.RunChanged run && run.run().equals(card.run()) && run.state() == state);
     }

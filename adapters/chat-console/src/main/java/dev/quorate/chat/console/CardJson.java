@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
 record CardJson(Card card, Digest digest, NoticeJson line) {
     CardJson(Card card, NoticeJson line) {
-        this(card, card.plan().digest(), line);
+        this(card, card.digest(), line);
     }
 
     ObjectNode toJson(boolean isFirst) {

@@ -7,6 +7,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -80,7 +81,8 @@ final class ConsoleChatTest {
         var pod = new Address("etcd-1.etcd.store.svc.cluster.local");
         var like = Samples.card(RunState.RUNNING).card();
         var plan = PodNames.of(Stream.of(pod)).addTo(like.plan());
-        var request = new Request(plan, like.request().rule(), Samples.AT, Samples.AT, Origin.UNKNOWN);
+        var request = new Request(
+                plan, StoredJson.digestOfNew(plan), like.request().rule(), Samples.AT, Samples.AT, Origin.UNKNOWN);
         var card = new Card(
                 like.run(),
                 request,

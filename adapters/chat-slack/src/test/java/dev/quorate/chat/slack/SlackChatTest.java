@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.delivery.chat.ChatDecorator;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.port.store.Outbox.Outgoing;
@@ -130,7 +131,13 @@ final class SlackChatTest {
     private void run(SlackChat chat) {
         var plan = Samples.request().plan();
         var now = Instant.now();
-        var request = new Request(plan, Samples.request().rule(), now, now.plusSeconds(900), Origin.UNKNOWN);
+        var request = new Request(
+                plan,
+                StoredJson.digestOfNew(plan),
+                Samples.request().rule(),
+                now,
+                now.plusSeconds(900),
+                Origin.UNKNOWN);
         tell(
                 chat,
                 new RunEvent.Proposed(
@@ -148,7 +155,7 @@ final class SlackChatTest {
                         new Vote.Yes(
                                 "bob",
                                 "slack:U024BE7LJ",
-                                plan.digest(),
+                                StoredJson.digestOfNew(plan),
                                 Instant.now(),
                                 Optional.empty(),
                                 Optional.empty()),

@@ -5,8 +5,10 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
-import dev.quorate.store.json.StoredForm;
 import dev.quorate.store.json.StrictJson;
+import dev.quorate.store.upgrade.EntryUpgrades;
+import dev.quorate.store.upgrade.EntryUpgrades.EntryUpgrade;
+import dev.quorate.store.upgrade.JsonUpgrades;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -73,7 +75,7 @@ public final class OutboxTables {
         for (var one : outgoing) {
             number++;
             var place = one.place();
-            var body = json.write(describeEntry(number), StoredForm.of(one.notice()));
+            var body = json.write(describeEntry(number), one.notice());
             var row = new Row(place.chat(), number, at.toString(), place.room(), place.thread(), body);
             rows.bind("chat", row.chat())
                     .bind("number", row.number())
@@ -186,15 +188,23 @@ public final class OutboxTables {
 
     /// Ignores a metadata value that no bot wrote.
     public Optional<String> findMetadata(String chat, String name) {
-        return database.withHandle(
-                handle -> handle.select("select word, mac from memo where chat = ? and name = ?", chat, name)
-                        .map((row, _) -> new MetadataRow(row.getString("word"), row.getString("mac")))
-                        .findOne()
-                        .filter(stored -> signatures.verify(stored.mac(), "memo", chat, name, stored.word()))
-                        .map(MetadataRow::word));
+        return database.withHandle(handle -> handle.select("select * from memo where chat = ? and name = ?", chat, name)
+                .map((row, _) -> MetadataRow.of(row))
+                .findOne()
+                .filter(stored -> stored.isSigned(signatures))
+                .map(MetadataRow::word));
     }
 
-    private record MetadataRow(String word, String mac) {}
+    private record MetadataRow(String chat, String name, String word, String mac) {
+        static MetadataRow of(ResultSet row) throws SQLException {
+            return new MetadataRow(
+                    row.getString("chat"), row.getString("name"), row.getString("word"), row.getString("mac"));
+        }
+
+        boolean isSigned(RowSigner signatures) {
+            return signatures.verify(mac, "memo", chat, name, word);
+        }
+    }
 
     /// Signs all existing entries and metadata as they are. Summaries are made again instead, from verified events.
     void signAll() {
@@ -210,11 +220,49 @@ public final class OutboxTables {
                 entries.execute();
             }
             transaction
-                    .select("select chat, name, word from memo where chat <> ?", SUMMARY_OWNER)
-                    .map((row, _) -> List.of(row.getString("chat"), row.getString("name"), row.getString("word")))
+                    .select("select * from memo where chat <> ?", SUMMARY_OWNER)
+                    .map((row, _) -> MetadataRow.of(row))
                     .list()
-                    .forEach(stored -> saveMetadata(transaction, stored.get(0), stored.get(1), stored.get(2)));
+                    .forEach(stored -> saveMetadata(transaction, stored.chat(), stored.name(), stored.word()));
         });
+    }
+
+    /// Rewrites what an earlier release has left in today's form. A row that no bot wrote stays as it is, because the
+    /// new signature would vouch for it.
+    public void upgradeAll() {
+        database.useTransaction(transaction -> {
+            transaction
+                    .createQuery("select * from letter")
+                    .map((row, _) -> Map.entry(Row.of(row), row.getString("mac")))
+                    .list()
+                    .stream()
+                    .filter(row ->
+                            signatures.matches(row.getValue(), row.getKey().sign(signatures)))
+                    .forEach(row -> upgradeNotice(transaction, row.getKey()));
+            EntryUpgrades.ALL.forEach(upgrade -> upgradeMetadata(transaction, upgrade));
+        });
+    }
+
+    private void upgradeNotice(Handle transaction, Row row) {
+        var body = JsonUpgrades.upgradeNotice(row.body());
+        if (!body.equals(row.body())) {
+            var mac = new Row(row.chat(), row.number(), row.at(), row.room(), row.thread(), body).sign(signatures);
+            var update = "update letter set body = ?, mac = ? where chat = ? and number = ?";
+            transaction.execute(update, body, mac, row.chat(), row.number());
+        }
+    }
+
+    private void upgradeMetadata(Handle transaction, EntryUpgrade upgrade) {
+        var query = "select * from memo where substr(name, 1, ?) = ?";
+        var rows = transaction.select(query, upgrade.prefix().length(), upgrade.prefix());
+        for (var row : rows.map((found, _) -> MetadataRow.of(found)).list()) {
+            var word = row.isSigned(signatures) ? upgrade.change().apply(row.word()) : Optional.of(row.word());
+            if (word.isEmpty()) {
+                transaction.execute("delete from memo where chat = ? and name = ?", row.chat(), row.name());
+            } else if (!word.get().equals(row.word())) {
+                saveMetadata(transaction, row.chat(), row.name(), word.get());
+            }
+        }
     }
 
     private static String describeEntry(long number) {

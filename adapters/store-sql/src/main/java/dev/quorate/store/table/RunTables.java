@@ -2,6 +2,7 @@ package dev.quorate.store.table;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.AuditCheckpoint;
@@ -9,7 +10,6 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.store.json.CoreTypeIntrospector;
 import dev.quorate.store.json.EventCodec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,10 +57,13 @@ public final class RunTables {
                 if (entry.sequence() != 1) {
                     throw refusalException(entry, "a run is proposed once");
                 }
-                var plan = request.plan();
-                var cluster = plan.ask().cluster().value();
+                var cluster = request.plan().ask().cluster().value();
                 insertRun(
-                        transaction, entry.run(), cluster, place, plan.digest().hex());
+                        transaction,
+                        entry.run(),
+                        cluster,
+                        place,
+                        request.digest().hex());
             } else if (entry.sequence() == 1) {
                 throw refusalException(entry, "a run begins with its proposal");
             }

@@ -1,10 +1,10 @@
 package dev.quorate.store.table;
 
+import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.store.json.CoreTypeIntrospector;
 import dev.quorate.store.json.EventCodec;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,7 +16,8 @@ public record StoredEvent(RunId run, long sequence, String at, String kind, Stri
     RunEntry toEntry(long expected, EventCodec codec) {
         var event = parseEvent(expected, text -> codec.read(run, sequence, text));
         if (event instanceof RunEvent.Proposed(var request, _, _)) {
-            requireDigest(request.plan().digest().hex());
+            EventCodec.requireSameDigest(
+                    EventCodec.describeEvent(run, sequence), request.digest().hex(), digest);
         }
         return new RunEntry(run, sequence, parseTime(), event);
     }
@@ -32,13 +33,6 @@ public record StoredEvent(RunId run, long sequence, String at, String kind, Stri
             throw corruptException("its kind is `" + kind + "` and its body that of another");
         }
         return event;
-    }
-
-    /// Only what was approved may run. A plan that reads back differently is not the one that people voted on.
-    private void requireDigest(String now) {
-        if (!now.equals(digest)) {
-            throw corruptException("its plan has the digest " + now + " and was written with " + digest);
-        }
     }
 
     public Instant parseTime() {

@@ -1,15 +1,21 @@
 package dev.quorate.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.approval.PlanProof;
+import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.json.CoreTypeIntrospector;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Digest;
+import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -40,7 +46,7 @@ final class EventCodecTest {
         assertThat(written(new RunEvent.Voted(vote, Optional.empty()))).isEqualTo("""
             {"kind":"voted","vote":{"kind":"yes","person":"grace","account":"console:grace",\
             "digest":"7f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c2",\
-            "at":"2026-11-22T02:11:40.500Z","reason":null,"named":"prod-eu"}}\
+            "at":"2026-11-22T02:11:40.500Z","reason":null,"named":"prod-eu"},"planProof":null}\
             """);
     }
 
@@ -65,7 +71,7 @@ final class EventCodecTest {
             {"kind":"verified","mark":{"step":2,"way":"back"},"proof":"it is gone",\
             "evidence":{"at":"2026-11-22T02:11:40.500Z","source":"10.0.1.1:2379","took":"PT0.012S"},\
             "seen":{"facts":{"cluster":"\\u00E4","leader":"1609b5a3a078c227"}},\
-            "quorum":{"voters":3,"healthy":2},"already":false}\
+            "quorum":{"voters":3,"healthy":2},"already":false,"checks":null}\
             """);
     }
 
@@ -82,6 +88,32 @@ final class EventCodecTest {
                 .contains("look", "remove-member", "write-drop-in", "unmask-and-reload")
                 .doesNotContain("on-host", "on-cluster")
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void the_digest_of_a_plan_is_the_hash_of_its_stored_text() {
+        var proposed = new EventSamples(7).proposed();
+        var body = written(proposed);
+        var plan = body.substring(body.indexOf("{\"title\""), body.lastIndexOf(",\"digest\""));
+
+        assertThat(proposed.request().digest().hex()).isEqualTo(Fingerprint.sha256(plan));
+        assertThatThrownBy(() -> codec.read(new RunId("r"), 1, body.replace("{\"title\":", "{\"title\": ")))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining("cannot be trusted: its plan has the digest");
+    }
+
+    @Test
+    void a_plan_is_not_written_under_the_digest_of_another() {
+        var samples = new EventSamples(7);
+        var one = samples.proposed();
+        var asked = one.request();
+        var other = StoredJson.digestOfNew(samples.proposed().request().plan());
+        var request = new Request(asked.plan(), other, asked.rule(), asked.posted(), asked.expires(), asked.origin());
+
+        assertThatThrownBy(() -> written(new RunEvent.Proposed(request, one.place(), List.of())))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining(
+                        "its plan has the digest " + asked.digest().hex());
     }
 
     private String written(RunEvent event) {

@@ -155,7 +155,7 @@ final class ForgedRowsTest {
                 new Vote.No(
                         "bob",
                         "unix:bob",
-                        new EventSamples(1).proposed().request().plan().digest(),
+                        new EventSamples(1).proposed().request().digest(),
                         NOW,
                         "no"),
                 Optional.empty());

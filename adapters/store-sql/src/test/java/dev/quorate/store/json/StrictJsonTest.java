@@ -11,12 +11,6 @@ final class StrictJsonTest {
     private final StrictJson<Notice> outboxEntries = new StrictJson<>(Notice.class, "the notice");
 
     @Test
-    void a_fault_that_waits_since_outbox_entries_did_not_name_its_run_can_still_be_told() {
-        assertThat(outboxEntries.read("letter 1", "{\"kind\":\"broken\",\"text\":\"no disk\"}"))
-                .isEqualTo(new Notice.Broken("", "no disk"));
-    }
-
-    @Test
     void a_fault_is_written_with_its_run() {
         var fault = new Notice.Broken("20261122-021140-7f3a91c2", "no disk");
         var body = outboxEntries.write("letter 1", fault);

@@ -154,11 +154,10 @@ final class CardSender<M> {
 
     /// Posts text instead of a refused card. The run is still reported in lines, and in the other chats.
     private Instant postFallback(PendingCard card, String error, Runnable onOpened) {
-        var plan = card.newest.request().plan();
-        var words =
-                renderer.renderPlain(FallbackText.truncate(card.newest.request().asker() + " asks for plan "
-                        + plan.digest().brief() + ": " + plan.title() + ". " + chat + " refused its card (" + error
-                        + "), so the whole plan follows in this message's thread."));
+        var request = card.newest.request();
+        var words = renderer.renderPlain(FallbackText.truncate(request.asker() + " asks for plan "
+                + request.digest().brief() + ": " + request.plan().title() + ". " + chat + " refused its card (" + error
+                + "), so the whole plan follows in this message's thread."));
         return switch (chatCaller.post(
                 Optional.empty(), false, () -> words, MessageKey.of(card.firstEntry, "plain"), card.queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {

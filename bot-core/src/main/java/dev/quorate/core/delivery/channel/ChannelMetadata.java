@@ -147,7 +147,7 @@ public final class ChannelMetadata {
 
     /// Registers a card before it is posted: a button press can arrive before the response with the message id.
     void registerPlan(Card card) {
-        var plan = planKey(card.request().plan().digest().hex());
+        var plan = planKey(card.digest().hex());
         if (!has(plan)) {
             store(Map.of(plan, card.run().value()));
         }
@@ -160,7 +160,7 @@ public final class ChannelMetadata {
         metadata.put(cardKey(card.run()), prefixWithChannel(at));
         metadata.put(rootKey(card.run()), prefixWithChannel(root));
         metadata.put(threadKey(channel, root), card.run().value());
-        metadata.put(planKey(card.request().plan().digest().hex()), card.run().value());
+        metadata.put(planKey(card.digest().hex()), card.run().value());
         return metadata;
     }
 

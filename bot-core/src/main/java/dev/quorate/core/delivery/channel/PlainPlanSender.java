@@ -112,7 +112,7 @@ final class PlainPlanSender<M> {
             return Optional.empty();
         }
         var words = renderer.renderPlain(
-                dialect.name() + " refused plan " + card.plan().digest().brief() + " even as plain messages (" + error
+                dialect.name() + " refused plan " + card.digest().brief() + " even as plain messages (" + error
                         + "), so no approval counts here. Exempt " + dialect.name()
                         + " from your proxy's inspection, or use another chat of this cluster.");
         return switch (chatCaller.post(

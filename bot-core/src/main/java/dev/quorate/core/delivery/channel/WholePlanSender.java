@@ -131,7 +131,7 @@ final class WholePlanSender<M> {
     }
 
     private static String shortDigest(Card card) {
-        return card.request().plan().digest().brief();
+        return card.digest().brief();
     }
 
     /// Checks whether the file can be read in the thread.

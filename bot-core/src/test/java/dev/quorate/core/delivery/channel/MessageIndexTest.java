@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// A user presses a card's button in the milliseconds after the card reaches the chat and before the bot records where
 /// it is.
 final class MessageIndexTest {
-    private static final String DIGEST = Samples.request().plan().digest().hex();
+    private static final String DIGEST = Samples.request().digest().hex();
     private static final Duration IN_TIME = Duration.ofSeconds(2);
 
     private final Outbox outbox = new MemoryAuditRecord().toStore().outbox();

@@ -138,7 +138,7 @@ final class QuorumPictureSenderTest {
     private static void record(AuditRecord auditRecord, Story story) {
         var request = Samples.request();
         var yes = new Vote.Yes(
-                "bob", "chat:U000000BOB", request.plan().digest(), Samples.AT, Optional.empty(), Optional.empty());
+                "bob", "chat:U000000BOB", request.digest(), Samples.AT, Optional.empty(), Optional.empty());
         var events = List.of(
                 new RunEvent.Proposed(request, story.place(), List.of()),
                 new RunEvent.Voted(yes, Optional.empty()),

@@ -48,8 +48,7 @@ final class WholePlanSenderTest {
         var file = post.chat.standing().get(1);
         assertThat(file.thread).hasValue(card.ts);
         assertThat(file.file.orElseThrow())
-                .contains(
-                        "Remove member", "$ ", Samples.request().plan().digest().hex());
+                .contains("Remove member", "$ ", Samples.request().digest().hex());
         assertThat(isShown()).isTrue();
     }
 

@@ -15,7 +15,7 @@ public record ButtonTag(ButtonId button, String digest) {
     }
 
     public static ButtonTag of(Card card, ButtonId button) {
-        return new ButtonTag(button, card.request().plan().digest().hex());
+        return new ButtonTag(button, card.digest().hex());
     }
 
     /// `approve:3f...`, of at most 100 characters.

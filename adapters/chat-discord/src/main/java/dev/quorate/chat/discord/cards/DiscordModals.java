@@ -127,7 +127,7 @@ public final class DiscordModals {
 
     private static Modal buildModal(
             Card card, ButtonId button, String question, List<? extends ModalTopLevelComponent> parts) {
-        var title = question + " " + card.request().plan().digest().brief() + "?";
+        var title = question + " " + card.digest().brief() + "?";
         return Modal.create(ButtonTag.of(card, button).customId(), title)
                 .addComponents(parts)
                 .build();

@@ -72,8 +72,8 @@ final class DiscordCardTest {
                         "Step 3 (remove member 10.0.1.2) cannot be undone.",
                         "2 of 3 members up, can lose 0",
                         "14 Verify that 10.0.1.2 will rejoin after a restart",
-                        Scenes.replace().digest().brief())
-                .doesNotContain(Scenes.replace().digest().hex());
+                        Scenes.digestOf(Scenes.replace()).brief())
+                .doesNotContain(Scenes.digestOf(Scenes.replace()).hex());
     }
 
     @Test
@@ -103,7 +103,7 @@ final class DiscordCardTest {
                 .allMatch(button -> ButtonTag.parse(button.path("custom_id").asText())
                         .orElseThrow()
                         .digest()
-                        .equals(Scenes.replace().digest().hex()))
+                        .equals(Scenes.digestOf(Scenes.replace()).hex()))
                 .extracting(button -> button.path("label").asText())
                 .containsExactly("Approve", "Deny", "Explain", "Show commands", "Re-check cluster");
     }
@@ -125,7 +125,7 @@ final class DiscordCardTest {
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
-            assertThat(shown).contains(plan.digest().brief());
+            assertThat(shown).contains(Scenes.digestOf(plan).brief());
         }
     }
 

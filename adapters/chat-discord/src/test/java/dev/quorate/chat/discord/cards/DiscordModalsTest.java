@@ -70,7 +70,7 @@ final class DiscordModalsTest {
         var modal = DiscordModals.approvalForm(TOO_LONG);
         golden("modal-approve-after-reading", modal);
         assertThat(inputs(modal)).containsExactly("reading", "reason?");
-        var digest = TOO_LONG.request().plan().digest().hex();
+        var digest = TOO_LONG.request().digest().hex();
         var proof = digest.substring(60);
         assertThat(FullPlanLayout.toAttachment(TOO_LONG).text()).endsWith(proof + "\n");
         for (var shown : List.of(DiscordCard.of(TOO_LONG, Optional.empty()), DiscordCard.renderPreview(TOO_LONG))) {
@@ -121,6 +121,6 @@ final class DiscordModalsTest {
     }
 
     private static String brief(Card card) {
-        return card.request().plan().digest().brief();
+        return card.digest().brief();
     }
 }

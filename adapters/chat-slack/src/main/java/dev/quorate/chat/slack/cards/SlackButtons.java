@@ -35,7 +35,7 @@ final class SlackButtons {
         var cluster = card.request().plan().ask().cluster().value();
         var button = ButtonElement.builder()
                 .actionId(choice.id().id())
-                .value(card.request().plan().digest().hex())
+                .value(card.digest().hex())
                 .text(BlockWriter.plainText(choice.label()))
                 .accessibilityLabel(TextEscaper.truncate(
                         TextEscaper.escapeLabel(choice.label() + ", plan " + shortDigest(card) + ", " + cluster), 75));
@@ -62,7 +62,7 @@ final class SlackButtons {
     }
 
     private static String shortDigest(Card card) {
-        return card.request().plan().digest().brief();
+        return card.digest().brief();
     }
 
     /// Returns a button that opens the link. Slack reports its click too; the id is no `ButtonId`, so it does nothing.

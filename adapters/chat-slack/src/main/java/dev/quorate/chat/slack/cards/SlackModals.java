@@ -61,7 +61,7 @@ public final class SlackModals {
         var lines = new ArrayList<Line>();
         lines.add(Line.bold(plan.title())
                 .and(". Plan ")
-                .andCode(plan.digest().brief())
+                .andCode(card.digest().brief())
                 .and("."));
         lines.addAll(CardView.riskLines(
                 card, new CardView.SizeLimits(SlackLimits.MESSAGE_CHARS, SlackLimits.BLOCK_CHARS - 1, Line::length)));
@@ -86,7 +86,7 @@ public final class SlackModals {
     }
 
     private static View buildModal(Card card, String id, String verb, String metadata, List<LayoutBlock> blocks) {
-        var title = verb + " plan " + card.request().plan().digest().brief();
+        var title = verb + " plan " + card.digest().brief();
         return View.builder()
                 .type("modal")
                 .callbackId(id)

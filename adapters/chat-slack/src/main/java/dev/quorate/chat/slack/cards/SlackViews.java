@@ -101,7 +101,7 @@ public final class SlackViews {
                     for (var card : cards) {
                         var request = card.request();
                         var plan = CardHeadline.of(card) + ", plan "
-                                + request.plan().digest().brief();
+                                + request.digest().brief();
                         var asked = Line.of("    " + plan + ", asked by " + request.asker() + " at ");
                         lines.add(asked.andTime(request.posted()));
                     }

@@ -99,13 +99,13 @@ final class SlackCardTest {
                 .isNotEmpty()
                 .allMatch(button -> button.get("value")
                         .getAsString()
-                        .equals(Scenes.replace().digest().hex()));
+                        .equals(Scenes.digestOf(Scenes.replace()).hex()));
     }
 
     @Test
     void the_dialog_of_an_approval_names_cluster_and_digest() {
         var dialog = buttons("waiting").getFirst().getAsJsonObject("confirm").toString();
-        assertThat(dialog).contains("prod-eu", Scenes.replace().digest().brief());
+        assertThat(dialog).contains("prod-eu", Scenes.digestOf(Scenes.replace()).brief());
     }
 
     @Test

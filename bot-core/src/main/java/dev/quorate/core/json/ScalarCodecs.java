@@ -1,6 +1,12 @@
-package dev.quorate.store.json;
+package dev.quorate.core.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
@@ -8,6 +14,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Target;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
@@ -32,14 +39,23 @@ final class ScalarCodecs {
 
     private static <T> void register(
             SimpleModule module, Class<T> type, Function<T, String> write, Function<String, T> read) {
-        AdviceCodecs.register(module, type, write::apply, (json, context) -> {
-            if (!json.hasToken(JsonToken.VALUE_STRING)) {
-                return type.cast(context.handleUnexpectedToken(type, json));
+        module.addSerializer(type, new JsonSerializer<T>() {
+            @Override
+            public void serialize(T value, JsonGenerator json, SerializerProvider context) throws IOException {
+                json.writeString(write.apply(value));
             }
-            try {
-                return read.apply(json.getText());
-            } catch (RuntimeException e) {
-                throw context.weirdStringException(json.getText(), type, "does not read back");
+        });
+        module.addDeserializer(type, new JsonDeserializer<T>() {
+            @Override
+            public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
+                if (!json.hasToken(JsonToken.VALUE_STRING)) {
+                    return type.cast(context.handleUnexpectedToken(type, json));
+                }
+                try {
+                    return read.apply(json.getText());
+                } catch (RuntimeException e) {
+                    throw context.weirdStringException(json.getText(), type, "does not read back");
+                }
             }
         });
     }

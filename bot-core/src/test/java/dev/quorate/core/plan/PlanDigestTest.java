@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import static dev.quorate.core.json.StoredJson.digestOfNew;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
@@ -9,11 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// What was approved is what runs: two plans with the same digest are the same plan.
-class CanonicalPlanTextTest {
+class PlanDigestTest {
     private static Plan because(String reason) {
         return Plans.replace(Plans.ask("alice", Optional.of(reason)));
     }
@@ -22,10 +21,10 @@ class CanonicalPlanTextTest {
     void any_change_of_any_component_of_a_plan_is_another_digest() {
         var plan = Plans.replace();
         Map<Digest, String> seen = new HashMap<>();
-        seen.put(plan.digest(), "the plan itself");
+        seen.put(digestOfNew(plan), "the plan itself");
         var mutations = Mutations.of("plan", plan);
         for (var mutation : mutations) {
-            var digest = ((Plan) mutation.value()).digest();
+            var digest = digestOfNew((Plan) mutation.value());
             assertThat(seen.put(digest, mutation.path()))
                     .as("the digest of a changed %s", mutation.path())
                     .isNull();
@@ -55,36 +54,15 @@ class CanonicalPlanTextTest {
 
     @Test
     void the_same_plan_made_twice_has_the_same_digest() {
-        assertThat(Plans.replace().digest()).isEqualTo(Plans.replace().digest());
-        assertThat(Plans.replace().canonical()).startsWith("quorate plan: 1\ntitle: replace member 10.0.1.2");
-    }
-
-    @ParameterizedTest(name = "reason [{index}] stays one line")
-    @ValueSource(
-            strings = {
-                "x\nstep: y",
-                "x\r\nstep: y",
-                "x\\nstep: y",
-                "x\\\nstep: y",
-                "\n",
-                "\\",
-                "x\nreason: z",
-                "x\u2028step: y"
-            })
-    void a_reason_cannot_pretend_to_be_another_line(String reason) {
-        var plan = because(reason);
-        assertThat(plan.canonical().lines().filter(line -> line.startsWith("step: ")))
-                .hasSize(Plans.steps().size());
-        assertThat(plan.canonical().lines().filter(line -> line.startsWith("reason: ")))
-                .hasSize(1);
+        assertThat(digestOfNew(Plans.replace())).isEqualTo(digestOfNew(Plans.replace()));
     }
 
     @Test
     void reasons_that_look_alike_when_escaped_differ() {
-        assertThat(Stream.of("a\nb", "a\\nb", "a\\\nb", "a\rb", "a\\rb", "ab", "a b")
-                        .map(reason -> because(reason).digest())
+        assertThat(Stream.of("a\nb", "a\\nb", "a\\\nb", "a\rb", "a\\rb", "ab", "a\ud83db", "a?b")
+                        .map(reason -> digestOfNew(because(reason)))
                         .distinct())
-                .hasSize(7);
+                .hasSize(8);
     }
 
     @Test
@@ -107,7 +85,7 @@ class CanonicalPlanTextTest {
                                 Stream.of(steps.getFirst(), unmask),
                                 steps.stream().skip(2))
                         .toList());
-        assertThat(changed.digest()).isNotEqualTo(Plans.replace().digest());
+        assertThat(digestOfNew(changed)).isNotEqualTo(digestOfNew(Plans.replace()));
     }
 
     @Test
@@ -116,7 +94,7 @@ class CanonicalPlanTextTest {
         var leader = Plans.of(ask, Plans.scene().leads(3).state(), Plans.steps());
         var reboot = Plans.of(
                 ask, Plans.scene().host(3, host -> host.bootId = "other").state(), Plans.steps());
-        assertThat(List.of(leader.digest(), reboot.digest(), Plans.replace().digest()))
+        assertThat(List.of(digestOfNew(leader), digestOfNew(reboot), digestOfNew(Plans.replace())))
                 .doesNotHaveDuplicates();
     }
 

@@ -1,0 +1,100 @@
+package dev.quorate.store.upgrade;
+
+import static dev.quorate.store.upgrade.JsonUpgrade.add;
+import static dev.quorate.store.upgrade.JsonUpgrade.edit;
+import static dev.quorate.store.upgrade.JsonUpgrade.parse;
+import static dev.quorate.store.upgrade.JsonUpgrade.rename;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.approval.Origin;
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.json.StoredJson;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.run.RunEvent;
+import java.util.List;
+import java.util.Optional;
+
+/// Every difference between the JSON of earlier releases and today's. Whoever changes a stored record adds a line.
+public final class JsonUpgrades {
+    private static final List<JsonUpgrade> ALL = List.of(
+            // Requests and their plans
+            edit(Request.class, JsonUpgrades::addDigest),
+            add(Request.class, "origin", Origin.UNKNOWN),
+            add(Rule.class, "terminalApproval", false),
+            add(Rule.class, "fitsTeam", false),
+            rename(Plan.class, "remarks", "typedRemarks"),
+            new JsonUpgrade(Remarks.class, JsonUpgrades::wrapRemarks),
+            parse(Remark.class, StoredRemarkParser::parse),
+            add(HostFocus.class, "walDirectory", ""),
+            add(PodAction.StartInPod.class, "command", List.of()),
+            // Events
+            add(RunEvent.Proposed.class, "mirrors", List.of()),
+            add(RunEvent.Voted.class, "planProof", Optional.empty()),
+            add(RunEvent.Verified.class, "checks", Optional.empty()),
+            add(RunEvent.Checks.class, "loss", Optional.empty()),
+            add(RunEvent.StopAsked.class, "account", ""),
+            add(RunEvent.Resumed.class, "account", ""),
+            add(RunEvent.RetryAsked.class, "account", ""),
+            add(RunEvent.AbortAsked.class, "account", ""),
+            add(IncidentEvent.Assessed.class, "since", Optional.empty()),
+            // Findings and refusals
+            add(Finding.class, "keepStopped", List.of()),
+            rename(Cure.Command.class, "command", "request"),
+            add(Cure.Command.class, "turn", Cure.Turn.NEXT),
+            add(Cure.ByHand.class, "podEffect", Optional.empty()),
+            parse(BotCommand.class, BotCommand::parse),
+            add(Refusal.class, "code", RefusalCode.UNSPECIFIED),
+            rename(Refusal.class, "instead", "remedy"),
+            parse(Remedy.class, Remedy::byHand),
+            add(Remedy.class, "keepStopped", List.of()),
+            // Waiting messages
+            add(Card.class, "now", Card.Now.UNKNOWN),
+            add(Card.Now.class, "loss", ""),
+            add(Notice.PlanPreviewed.class, "script", ""),
+            add(Notice.Refused.class, "findings", List.of()),
+            add(Notice.VoteCast.class, "code", RefusalCode.UNSPECIFIED),
+            add(Notice.RunChanged.class, "halt", Optional.empty()),
+            add(Notice.Incident.class, "turn", Optional.empty()),
+            add(Notice.Broken.class, "run", ""));
+
+    /// Reads the JSON of every release, and writes today's.
+    public static final ObjectMapper MAPPER = StoredJson.MAPPER.copy().registerModule(JsonUpgrade.toModule(ALL));
+
+    private JsonUpgrades() {}
+
+    /// An unreadable notice stays as it is. Its sender reports that, and goes on with the next one.
+    public static String upgradeNotice(String body) {
+        try {
+            return MAPPER.writerFor(Notice.class).writeValueAsString(MAPPER.readValue(body, Notice.class));
+        } catch (JsonProcessingException _) {
+            return body;
+        }
+    }
+
+    private static void addDigest(ObjectNode request) {
+        if (!request.has("digest")) {
+            request.put("digest", PlanTextDigest.of(request.path("plan")).hex());
+        }
+    }
+
+    private static JsonNode wrapRemarks(JsonNode remarks) {
+        return remarks.isArray() ? StoredJson.MAPPER.createObjectNode().set("all", remarks) : remarks;
+    }
+}

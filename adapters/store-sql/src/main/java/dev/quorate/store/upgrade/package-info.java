@@ -1,0 +1,6 @@
+/// Everything that knows how earlier releases stored their data. An event is signed and can never be rewritten, so it
+/// is upgraded each time it is read. All else is rewritten when the active bot opens the store.
+@NullMarked
+package dev.quorate.store.upgrade;
+
+import org.jspecify.annotations.NullMarked;
