@@ -173,7 +173,7 @@ public sealed interface Notice {
     ///
     /// - `cluster`: empty if it is about the bot
     /// - `calls`: the accounts to mention in this chat
-    /// - `turn`: empty for a terminal, and in what 0.7.0 has left in the outbox
+    /// - `turn`: empty for a terminal, and in what is rendered
     record Incident(
             String id, String cluster, Stage stage, Report report, List<String> calls, Optional<IncidentTurn> turn)
             implements Notice {

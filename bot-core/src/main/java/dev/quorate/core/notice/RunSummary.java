@@ -11,14 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The key facts of a run, for the end of its thread and the top of its exported record.
 public record RunSummary(RunProgress run) {
-    /// Up to 0.2.0 a summary was one line, in which the step times stood before what was left to do.
-    private static final Pattern END_OF_RESULT = Pattern.compile("\n| Approval to here: [^)]*\\)\\.");
-
     /// Returns the facts by their headings; none is empty.
     public SequencedMap<String, String> facts() {
         var facts = new LinkedHashMap<String, String>();
@@ -68,7 +64,7 @@ public record RunSummary(RunProgress run) {
 
     /// The last status on record, split into what happened and what is left to do, if they say that.
     private List<String> splitLastStatus() {
-        return run.state().isOver() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.statusInOneLine());
+        return run.state().isOver() ? List.of(run.last().split("\n", 2)) : List.of(run.statusInOneLine());
     }
 
     public String describeDuration() {

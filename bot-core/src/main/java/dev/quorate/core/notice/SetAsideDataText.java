@@ -21,10 +21,8 @@ import java.util.stream.Stream;
 
 /// Describes where a run has set data aside, and how recent that data is.
 public final class SetAsideDataText {
-    private static final String EXTENT_PREFIX = "the old data ends at ";
-
-    /// How records of earlier versions begin that note.
-    private static final String STORED_EXTENT_PREFIX = "it goes up to ";
+    /// Begins a note of a stored event, so other words need an upgrade of the stored ones.
+    public static final String EXTENT_PREFIX = "the old data ends at ";
 
     private SetAsideDataText() {}
 
@@ -61,7 +59,6 @@ public final class SetAsideDataText {
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Acted(var mark, var notes)) {
                 notes.stream()
-                        .map(note -> note.replace(STORED_EXTENT_PREFIX, EXTENT_PREFIX))
                         .filter(note -> note.startsWith(EXTENT_PREFIX))
                         .forEach(note -> extents.put(mark.step(), note.substring(EXTENT_PREFIX.length())));
             } else if (entry.event() instanceof RunEvent.Verified verified) {

@@ -293,13 +293,10 @@ final class IncidentNotifier {
         }
     }
 
-    /// The notices that 0.8.0 has posted about the housekeeping of the backups are dropped, so they get no all-clear.
     private Map<IncidentTopic, PostedNotice> postedNotices() {
         if (cachedNotices.isEmpty()) {
             cachedNotices = Optional.of(environment.store().read("told/" + storeKey).stream()
                     .map(PostedNotice::fromRow)
-                    .filter(message -> !(message.topic().isHousekeeping()
-                            && message.topic().isAboutSnapshots()))
                     .collect(Collectors.toUnmodifiableMap(PostedNotice::topic, message -> message)));
         }
         return cachedNotices.get();

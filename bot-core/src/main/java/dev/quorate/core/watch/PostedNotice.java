@@ -70,9 +70,7 @@ record PostedNotice(
         if (faultKey.equals(FaultKeys.ACCESS_DENIED) && marks.contains(FaultKeys.NO_NEW_CLIENTS)) {
             return true;
         }
-        // Earlier releases have stored only the address.
-        return marks.contains(faultKey)
-                || (!faultKey.startsWith(FaultKeys.HALTED) && marks.contains(FaultKeys.hostOf(faultKey)));
+        return marks.contains(faultKey);
     }
 
     /// Whether it was posted about members that are down, and has called nobody.

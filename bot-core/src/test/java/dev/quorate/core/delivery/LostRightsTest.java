@@ -34,8 +34,8 @@ final class LostRightsTest {
     }
 
     @Test
-    void a_note_of_late_messages_in_the_older_form_is_still_reported() {
-        var note = "2026-11-22T01:00:00Z 2026-11-22T01:30:00Z 12 7 -";
+    void a_note_of_late_messages_from_before_a_restart_is_still_reported() {
+        var note = "2026-11-22T01:00:00Z 2026-11-22T01:30:00Z 7 -";
         post.outbox.markDelivered("chat", List.of(), Map.of("late/" + here.channel(), note));
         post.restart();
         here.whole(0, 2);

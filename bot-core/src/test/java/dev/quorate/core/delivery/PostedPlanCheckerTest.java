@@ -74,10 +74,10 @@ final class PostedPlanCheckerTest {
     }
 
     @Test
-    void a_file_that_an_earlier_version_posted_is_posted_again_before_it_counts() {
+    void a_file_that_is_stored_as_missing_is_posted_again_before_it_counts() {
         post.rendering.hideSteps();
         isPosted();
-        store.outbox().markDelivered("chat", List.of(), Map.of("whole/" + story.run(), "file"));
+        store.outbox().markDelivered("chat", List.of(), Map.of("whole/" + story.run(), "missing"));
         assertThat(whyUnreadable()).contains(DELETED);
         post.collect();
         post.run(Duration.ofMinutes(2));

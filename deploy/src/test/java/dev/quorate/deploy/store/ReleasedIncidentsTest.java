@@ -92,6 +92,7 @@ final class ReleasedIncidentsTest {
         assertThat(left.eventsOf(IncidentEvent.Called.class)).hasSize(1);
         var call = watchMessages(journal).getFirst();
         assertThat(call.calls()).isNotEmpty();
+        assertThat(call.turn().map(IncidentTurn::kind)).contains(IncidentTurn.Kind.ALARM);
 
         try (var engine = ReleasedStore.served(RELEASE, folder, open.store(), WATCH, clock)) {
             ReleasedStore.isDone(journal, "prod-us");

@@ -13,7 +13,6 @@ import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.watch.polling.WatchStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -187,9 +186,6 @@ final class HousekeepingNightTest {
         bot.restartsAfter(() -> {
             var opened = new IncidentEvent.Opened("prod", topic, List.of("console:ops"), since);
             store.incidents().append(new IncidentEntry(IncidentId.of(since, topic), 1, since, opened));
-            var time = since.toString();
-            new WatchStore(store.outbox())
-                    .write("told/prod", List.of(List.of(topic, "prod/1", time, time, "1", "", "No test.", "x", topic)));
         });
         bot.seconds(60);
 

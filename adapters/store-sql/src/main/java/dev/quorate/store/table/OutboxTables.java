@@ -244,7 +244,7 @@ public final class OutboxTables {
     }
 
     private void upgradeNotice(Handle transaction, Row row) {
-        var body = JsonUpgrades.upgradeNotice(row.body());
+        var body = JsonUpgrades.upgradeNotice(row.body(), row.number(), row.at());
         if (!body.equals(row.body())) {
             var mac = new Row(row.chat(), row.number(), row.at(), row.room(), row.thread(), body).sign(signatures);
             var update = "update letter set body = ?, mac = ? where chat = ? and number = ?";

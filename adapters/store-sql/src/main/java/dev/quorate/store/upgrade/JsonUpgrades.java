@@ -8,7 +8,9 @@ import static dev.quorate.store.upgrade.JsonUpgrade.rename;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
@@ -20,7 +22,9 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
@@ -28,6 +32,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.run.RunEvent;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +55,8 @@ public final class JsonUpgrades {
             add(RunEvent.Voted.class, "planProof", Optional.empty()),
             add(RunEvent.Verified.class, "checks", Optional.empty()),
             add(RunEvent.Checks.class, "loss", Optional.empty()),
+            edit(RunEvent.Acted.class, JsonUpgrades::rewordDataExtent),
+            edit(RunEvent.Closed.class, JsonUpgrades::splitSummary),
             add(RunEvent.StopAsked.class, "account", ""),
             add(RunEvent.Resumed.class, "account", ""),
             add(RunEvent.RetryAsked.class, "account", ""),
@@ -80,11 +88,48 @@ public final class JsonUpgrades {
     private JsonUpgrades() {}
 
     /// An unreadable notice stays as it is. Its sender reports that, and goes on with the next one.
-    public static String upgradeNotice(String body) {
+    public static String upgradeNotice(String body, long number, String at) {
         try {
-            return MAPPER.writerFor(Notice.class).writeValueAsString(MAPPER.readValue(body, Notice.class));
-        } catch (JsonProcessingException _) {
+            var notice = MAPPER.readValue(body, Notice.class);
+            var upgraded = notice instanceof Notice.Incident incident
+                            && incident.turn().isEmpty()
+                    ? addTurn(incident, number, Instant.parse(at))
+                    : notice;
+            return MAPPER.writerFor(Notice.class).writeValueAsString(upgraded);
+        } catch (JsonProcessingException | DateTimeParseException _) {
             return body;
+        }
+    }
+
+    /// Up to 0.7.0, a notice of the watch replaced the text of its message. It becomes a turn in that thread.
+    private static Notice addTurn(Notice.Incident old, long number, Instant at) {
+        var kind = switch (old.stage()) {
+            case BEGUN -> IncidentTurn.Kind.ALARM;
+            case CHANGED -> IncidentTurn.Kind.DETAIL;
+            case REPLACED -> IncidentTurn.Kind.STATE;
+            case OVER -> IncidentTurn.Kind.NEWS;
+        };
+        var headline = old.report().rows().getFirst().text();
+        var turn = new IncidentTurn(old.id(), String.valueOf(number), kind, at, headline, headline);
+        return new Notice.Incident(old.id(), old.cluster(), old.stage(), old.report(), old.calls(), Optional.of(turn));
+    }
+
+    /// The final message finds this note by its first words.
+    private static void rewordDataExtent(ObjectNode acted) {
+        if (acted.get("notes") instanceof ArrayNode notes) {
+            for (var at = 0; at < notes.size(); at++) {
+                if (notes.get(at).isTextual()) {
+                    notes.set(
+                            at, notes.get(at).asText().replaceFirst("^it goes up to ", SetAsideDataText.EXTENT_PREFIX));
+                }
+            }
+        }
+    }
+
+    /// Up to 0.2.0 a summary was one line. What was left to do followed the step times, and now has its own line.
+    private static void splitSummary(ObjectNode closed) {
+        if (closed.get("summary") instanceof TextNode summary) {
+            closed.put("summary", summary.asText().replaceFirst("( Approval to here: [^)]*\\)\\.) ", "$1\n"));
         }
     }
 

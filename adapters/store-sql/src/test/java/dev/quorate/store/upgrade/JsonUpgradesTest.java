@@ -7,12 +7,17 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
 import dev.quorate.store.json.StrictJson;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +51,27 @@ final class JsonUpgradesTest {
 
         assertThat(cure.lines()).containsExactly(typed);
         assertThat(cure.isCommand(START)).isEqualTo(typed.equals(START.typed()));
+    }
+
+    @Test
+    void what_is_left_to_do_gets_a_line_of_its_own() {
+        var result = "save snapshot of prod-eu; 3 voters. Approval to here: 0.00 s (1: 0.00 s).";
+        var closed = "{'kind':'closed','state':'done','summary':'%s'}";
+
+        assertThat(read(RunEvent.class, closed.formatted(result)))
+                .isEqualTo(new RunEvent.Closed(RunState.DONE, result));
+        assertThat(read(RunEvent.class, closed.formatted(result + " Update the endpoints.")))
+                .isEqualTo(new RunEvent.Closed(RunState.DONE, result + "\nUpdate the endpoints."));
+    }
+
+    @Test
+    void the_note_about_data_that_is_set_aside_gets_todays_words() throws Exception {
+        var stored = new RunEvent.Acted(Mark.forward(4), List.of("renamed", "it goes up to revision 41"));
+
+        assertThat(read(
+                        RunEvent.class,
+                        StoredJson.MAPPER.writerFor(RunEvent.class).writeValueAsString(stored)))
+                .isEqualTo(new RunEvent.Acted(Mark.forward(4), List.of("renamed", "the old data ends at revision 41")));
     }
 
     @Test

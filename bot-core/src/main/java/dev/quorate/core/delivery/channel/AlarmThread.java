@@ -23,11 +23,6 @@ record AlarmThread(List<PostedReport> reports, String lastTurn, boolean hasCalle
     record PostedReport(String message, Instant at, Report report, List<String> calls, String lastEdit) {
         private static final int FIXED_FIELDS = 5;
 
-        /// A message whose rows are unknown is never edited.
-        boolean isKnown() {
-            return !report.rows().isEmpty();
-        }
-
         PostedReport withLastEdit(String edit) {
             return new PostedReport(message, at, report, calls, edit);
         }

@@ -161,7 +161,6 @@ final class AlarmThreadSender<M> {
 
     private static Instant findBeginning(List<PendingTurn> batch, AlarmThread thread) {
         return thread.reports().stream()
-                .filter(PostedReport::isKnown)
                 .map(PostedReport::at)
                 .findFirst()
                 .orElse(batch.getFirst().turn().at());

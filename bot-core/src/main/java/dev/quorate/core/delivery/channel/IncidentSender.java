@@ -23,7 +23,7 @@ final class IncidentSender<M> {
     }
 
     void add(OutboxEntry entry, Notice.Incident incident) {
-        byAlarm.computeIfAbsent(incident.alarm(), newSender).add(PendingTurn.of(entry, incident));
+        byAlarm.computeIfAbsent(incident.alarm(), newSender).add(new PendingTurn(entry, incident));
     }
 
     /// Posts the oldest turn, unless it is younger than the outbox entry `before`. Returns the time of the next turn.

@@ -32,7 +32,6 @@ final class LateDeliveryReporter<M> {
             return from + " " + to + " " + entry + " " + thread;
         }
 
-        /// Earlier versions stored a count of lines after the two times.
         static Optional<Delay> parse(String stored) {
             var part = stored.split(" ", -1);
             if (part.length < 4) {
@@ -40,7 +39,7 @@ final class LateDeliveryReporter<M> {
             }
             var from = Instant.parse(part[0]);
             var to = Instant.parse(part[1]);
-            return Optional.of(new Delay(from, to, Long.parseLong(part[part.length - 2]), part[part.length - 1]));
+            return Optional.of(new Delay(from, to, Long.parseLong(part[2]), part[3]));
         }
     }
 

@@ -12,28 +12,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A turn of an incident that waits for a channel, and how one or several of them read as a message.
-record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn) {
+record PendingTurn(OutboxEntry entry, Notice.Incident notice) {
 
     /// An account lists this many of the first and of the last turns that were missed.
     private static final int LISTED_AT_EACH_END = 4;
 
-    static PendingTurn of(OutboxEntry entry, Notice.Incident notice) {
-        return new PendingTurn(entry, notice, notice.turn().orElseGet(() -> turnOfEarlierRelease(entry, notice)));
-    }
-
-    private static IncidentTurn turnOfEarlierRelease(OutboxEntry entry, Notice.Incident notice) {
-        var kind = switch (notice.stage()) {
-            case BEGUN -> Kind.ALARM;
-            case CHANGED -> Kind.DETAIL;
-            case REPLACED -> Kind.STATE;
-            case OVER -> Kind.NEWS;
-        };
-        var headline = notice.report().rows().getFirst().text();
-        return new IncidentTurn(notice.id(), String.valueOf(entry.number()), kind, entry.at(), headline, headline);
+    IncidentTurn turn() {
+        return notice.turn().orElseThrow();
     }
 
     Kind kind() {
-        return turn.kind();
+        return turn().kind();
     }
 
     boolean isMessage() {
@@ -50,7 +39,7 @@ record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn)
     }
 
     String summaryWithTime(Instant began) {
-        return formatTime(turn.at(), began) + " " + turn.summary();
+        return formatTime(turn().at(), began) + " " + turn().summary();
     }
 
     /// Returns this turn as a message, with those that were `missed` around it. An alarm gives its time itself.
@@ -58,7 +47,7 @@ record PendingTurn(OutboxEntry entry, Notice.Incident notice, IncidentTurn turn)
         var rows = new ArrayList<>(notice.report().rows());
         if (kind() != Kind.ALARM) {
             var first = rows.getFirst();
-            rows.set(0, new Report.Row(first.style(), formatTime(turn.at(), began) + " " + first.text()));
+            rows.set(0, new Report.Row(first.style(), formatTime(turn().at(), began) + " " + first.text()));
         }
         if (!missed.isEmpty()) {
             rows.addAll(1, listMissed(missed, began));

@@ -39,8 +39,6 @@ public sealed interface PlanVisibility {
         return outbox.metadata(chat, key(run)).map(PlanVisibility::parse).orElseGet(Nowhere::new);
     }
 
-    /// Earlier versions wrote `file` and no id. That is a message which cannot be found, so it is posted again before
-    /// anybody approves.
     private static PlanVisibility parse(String stored) {
         var space = stored.indexOf(' ');
         var rest = stored.substring(space + 1);
@@ -50,7 +48,7 @@ public sealed interface PlanVisibility {
             case "at" -> new InThread(List.of(rest.split(" ")));
             case "due" -> new MessagesDue(Boolean.parseBoolean(rest));
             case "plain" -> new InMessages(List.of(rest.split(" ")));
-            case "file", "missing" -> new Missing();
+            case "missing" -> new Missing();
             default -> new Nowhere();
         };
     }

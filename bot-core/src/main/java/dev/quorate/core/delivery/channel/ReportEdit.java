@@ -19,8 +19,7 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
     static Optional<ReportEdit> findNext(AlarmThread thread, PendingTurn latest) {
         return IntStream.range(0, thread.reports().size())
                 .mapToObj(position -> new ReportEdit(thread, position, latest))
-                .filter(edit -> edit.posted().isKnown()
-                        && !edit.hash().equals(edit.posted().lastEdit()))
+                .filter(edit -> !edit.hash().equals(edit.posted().lastEdit()))
                 .reduce((_, newer) -> newer);
     }
 

@@ -47,7 +47,7 @@ public final class AlertText {
     private AlertText() {}
 
     /// The job alone proves nothing: one that is named after etcd may scrape other programs on its hosts.
-    static boolean isAboutEtcd(String alertName, String job) {
+    public static boolean isAboutEtcd(String alertName, String job) {
         var name = normalize(alertName);
         return ETCD_NAME.matcher(name).matches()
                 || (GENERIC_ALERTS.matcher(name).matches()

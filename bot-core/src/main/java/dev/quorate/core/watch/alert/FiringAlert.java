@@ -10,7 +10,7 @@ import java.util.List;
 /// - `heard`: when it was last sent
 /// - `confirmed`: the watch has seen a fault of its kind. An alert outlasts its cause by minutes, and must not be
 ///   called false then.
-/// - `aboutEtcd`: only such an alert is judged. Rows of older releases lack it.
+/// - `aboutEtcd`: only such an alert is judged.
 public record FiringAlert(
         String fingerprint,
         String name,
@@ -50,6 +50,6 @@ public record FiringAlert(
                 Instant.parse(row.get(4)),
                 Instant.parse(row.get(5)),
                 Boolean.parseBoolean(row.get(6)),
-                row.size() > 7 ? Boolean.parseBoolean(row.get(7)) : AlertText.isAboutEtcd(row.get(1), ""));
+                Boolean.parseBoolean(row.get(7)));
     }
 }

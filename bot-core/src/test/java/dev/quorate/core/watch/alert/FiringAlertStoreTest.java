@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -44,20 +43,6 @@ final class FiringAlertStoreTest {
 
     private static IncomingAlert alert(String name) {
         return new IncomingAlert(name, true, Instant.EPOCH, Map.of("alertname", name), "");
-    }
-
-    @Test
-    void rows_of_older_releases_are_sorted_by_their_names() {
-        var at = Instant.EPOCH.toString();
-        new WatchStore(outbox)
-                .write(
-                        "alerts/prod",
-                        List.of(
-                                List.of("a", "etcdNoLeader", "", "", at, at, "true"),
-                                List.of("b", "PostgresDown", "", "", at, at, "false")));
-        assertThat(alertsIn(outbox).listFiring())
-                .extracting(FiringAlert::topic)
-                .containsExactly(IncidentTopic.MEMBERS, AlertText.OTHER_TOPIC);
     }
 
     @Test
