@@ -62,7 +62,7 @@ public final class EntryUpgrades {
         return topic.isHousekeeping() && topic.isAboutSnapshots();
     }
 
-    /// Up to 0.4.0, a member that was down had only its address as a key. Its other keys would be news, and call again.
+    /// Up to 0.4.0, the only key of a member that was down was its address. Its other keys would call again.
     private static List<String> addMemberKeys(List<String> notice) {
         if (!notice.getFirst().equals(IncidentTopic.MEMBERS.name())) {
             return notice;
